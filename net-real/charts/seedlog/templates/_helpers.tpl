@@ -69,7 +69,7 @@ security.protocol=SSL
 {{- range $id := until (int .Values.voters) }}
 {{- $voters = append $voters (printf "%d@%s-%d.%s:9093" $id $.Release.Name $id (include "seedlog.domain" $)) }}
 {{- end }}
-{{- $replicas := min 3 .Values.voters -}}
+{{- $replicas := min 3 (add .Values.voters .Values.brokers) -}}
 {{ include "seedlog.providers" . }}
 seedlog.cluster.id={{ include "seedlog.clusterId" . }}
 node.id=${env:POD_INDEX}
@@ -78,7 +78,9 @@ controller.listener.names=CONTROLLER
 inter.broker.listener.name=BROKER
 log.dirs=/var/lib/kafka/data/logs
 default.replication.factor={{ $replicas }}
-min.insync.replicas={{ max 1 (sub $replicas 1) }}
+{{- if gt (int .Values.voters) 1 }}
+min.insync.replicas=2
+{{- end }}
 offsets.topic.replication.factor={{ $replicas }}
 transaction.state.log.replication.factor={{ $replicas }}
 transaction.state.log.min.isr={{ max 1 (sub $replicas 1) }}

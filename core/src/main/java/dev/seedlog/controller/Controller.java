@@ -17,6 +17,7 @@ import dev.seedlog.controller.call.DelegationTokenSettings;
 import dev.seedlog.controller.call.DelegationTokens;
 import dev.seedlog.controller.call.PartitionIndex;
 import dev.seedlog.controller.call.Voters;
+import dev.seedlog.controller.config.MinIsrAgreement;
 import dev.seedlog.controller.node.BrokerHeartbeatHandler;
 import dev.seedlog.controller.node.EarlyFencing;
 import dev.seedlog.controller.partition.LastKnownLeaderElections;
@@ -41,6 +42,7 @@ import dev.seedlog.wire.WireMessage;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +68,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     private final BrokerSessions sessions;
     private final Balancer balancer;
     private final LastKnownLeaderElections lastKnownLeaders = new LastKnownLeaderElections(this);
+    private final MinIsrAgreement minIsr = new MinIsrAgreement(this);
     private final MutationQuotas mutations = new MutationQuotas();
     private DelegationTokens delegationTokens = new DelegationTokens(DelegationTokenSettings.DISABLED);
     private Predicate<ClientInfo> isAdministrator = client -> true;
@@ -166,6 +169,7 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
         }
         if (active) {
             lastKnownLeaders.onApplied(record);
+            minIsr.onApplied(record);
         }
         sessions.onApplied(record, offset, before.cluster());
     }
@@ -194,11 +198,12 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
         delegationTokens.scheduleCheck(at);
         balancer.activate(at);
         lastKnownLeaders.activate(at.nowNanos());
+        minIsr.activate(at.nowNanos());
         if (!certain.isEmpty()) {
             return beforeTransaction == null ? Decision.read(null)
                     : Decision.atomic(List.of(BootstrapRecords.abortTransaction()), null);
         }
-        List<MetadataRecord> first = BootstrapRecords.firstRecords(bootstrap, settings.minInSyncReplicas());
+        List<MetadataRecord> first = BootstrapRecords.firstRecords(bootstrap, settings.minIsr());
         if (beforeTransaction != null) {
             first.add(0, BootstrapRecords.abortTransaction());
         }
@@ -209,7 +214,8 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     public long nextDeadlineNanos() {
         return !active ? NEVER : LongStream.of(sessions.nextDeadlineNanos(image.cluster()),
                 delegationTokens.nextCheckNanos(), nextUncleanElectionNanos, nextRebalanceNanos, nextNoOpNanos,
-                lastKnownLeaders.nextDeadlineNanos(), balancer.nextDeadlineNanos()).reduce(NEVER, Math::min);
+                lastKnownLeaders.nextDeadlineNanos(), balancer.nextDeadlineNanos(), minIsr.nextDeadlineNanos())
+                .reduce(NEVER, Math::min);
     }
 
     /**
@@ -231,6 +237,9 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
             if (!elections.isEmpty()) {
                 return Decision.splittable(elections, null);
             }
+        }
+        if (minIsr.isCheckDue()) {
+            return minIsr.check(at);
         }
         if (at.nowNanos() >= delegationTokens.nextCheckNanos()) {
             return delegationTokens.removeExpired(image, at);
@@ -341,8 +350,8 @@ public final class Controller implements ReplicatedStateMachine<MetadataRecord>,
     }
 
     @Override
-    public List<String> budgetWarnings() {
-        return budget.warnings(image, usage);
+    public List<String> warnings() {
+        return Stream.concat(budget.warnings(image, usage).stream(), minIsr.warning().stream()).toList();
     }
 
     @Override

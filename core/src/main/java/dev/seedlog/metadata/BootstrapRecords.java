@@ -7,7 +7,6 @@ import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.metadata.feature.UnsupportedFeatureException;
 import dev.seedlog.wire.metadata.AbortTransactionRecord;
 import dev.seedlog.wire.metadata.BeginTransactionRecord;
-import dev.seedlog.wire.metadata.ConfigRecord;
 import dev.seedlog.wire.metadata.EndTransactionRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +18,6 @@ import org.pcollections.TreePMap;
  * that the first quorum leader appends.
  */
 public final class BootstrapRecords {
-
-    private static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
 
     private BootstrapRecords() {
     }
@@ -64,11 +61,11 @@ public final class BootstrapRecords {
      * that.
      *
      * @param checkpoint the records of {@code bootstrap.checkpoint}
-     * @param minInSyncReplicas this node's {@code min.insync.replicas}. With eligible leader replicas it becomes the
+     * @param minIsr this node's {@code min.insync.replicas}. With eligible leader replicas it becomes the
      *     cluster's value, because all brokers need the same (KIP-966)
      * @throws UnsupportedFeatureException if the checkpoint has features that are not supported
      */
-    public static List<MetadataRecord> firstRecords(List<MetadataRecord> checkpoint, int minInSyncReplicas) {
+    public static List<MetadataRecord> firstRecords(List<MetadataRecord> checkpoint, MinIsr minIsr) {
         FeaturesImage features = ImageSnapshot.image(checkpoint, SupportedFeatures.CURRENT).features();
         List<MetadataRecord> records = new ArrayList<>();
         boolean transaction = features.metadataVersionOrLowest().hasTransactions();
@@ -77,9 +74,7 @@ public final class BootstrapRecords {
         }
         records.addAll(checkpoint);
         if (features.eligibleLeaderReplicasEnabled()) {
-            records.add(MetadataRecord.of(ConfigRecord.builder()
-                    .resourceType(ConfigResource.ALL_BROKERS.type()).resourceName(ConfigResource.ALL_BROKERS.name())
-                    .name(MIN_IN_SYNC_REPLICAS).value(Integer.toString(minInSyncReplicas)).build()));
+            records.addAll(ClusterMinIsr.ofFiles(minIsr).toRecords());
         }
         if (transaction) {
             records.add(MetadataRecord.of(EndTransactionRecord.builder().build()));

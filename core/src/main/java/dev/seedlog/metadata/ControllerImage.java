@@ -3,10 +3,12 @@ package dev.seedlog.metadata;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.metadata.feature.VersionRange;
+import dev.seedlog.wire.extension.MinIsrField;
 import dev.seedlog.wire.metadata.RegisterControllerRecord;
 import dev.seedlog.wire.metadata.RegisterControllerRecord.ControllerEndpoint;
 import dev.seedlog.wire.metadata.RegisterControllerRecord.ControllerFeature;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A registered controller (KIP-919).
@@ -39,6 +41,12 @@ public record ControllerImage(RegisterControllerRecord registration) {
     public boolean isSeedlog() {
         return registration.features().stream()
                 .anyMatch(each -> SupportedFeatures.identifiesSeedlog(each.name(), each.maxSupportedVersion()));
+    }
+
+    /** The {@code min.insync.replicas} in the controller's configuration file; empty if it has not announced that. */
+    public Optional<MinIsr> minIsr() {
+        return Optional.ofNullable(MinIsrField.in(registration))
+                .map(field -> field.value() > 0 ? MinIsr.of(field.value()) : MinIsr.UNSET);
     }
 
     /** The listeners. */

@@ -5,8 +5,8 @@ import dev.seedlog.wire.metadata.ConfigRecord;
 
 /**
  * Versions the values of Seedlog's private metadata entries, which are stored as configuration of the nonexistent
- * brokers -1 ({@link StorageRecords}) and -2 ({@link BalancerImage}). Every value starts with its format version, as in
- * {@code v1:requested}. The version also covers the format of the entry's key.
+ * brokers -1 ({@link StorageRecords}), -2 ({@link BalancerImage}) and -3 ({@link ClusterMinIsr}). Every value starts
+ * with its format version, as in {@code v1:requested}. The version also covers the format of the entry's key.
  *
  * <p>Records are applied only after their batch checksum has been verified, so an unknown version is never corruption.
  */

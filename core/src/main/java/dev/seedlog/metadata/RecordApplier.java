@@ -137,7 +137,7 @@ public final class RecordApplier {
             return image.with(StorageRecords.apply(image.storage(), record));
         }
         ConfigResource resource = new ConfigResource(record.resourceType(), record.resourceName());
-        if (resource.equals(BalancerImage.RESOURCE)) {
+        if (resource.equals(BalancerImage.RESOURCE) || resource.equals(ClusterMinIsr.RESOURCE)) {
             PrivateEntryFormat.requireSupported(record);
         }
         MetadataImage after = image.with(image.configs().with(resource, record.name(), record.value()));

@@ -53,6 +53,11 @@ public record ReplicaAssignment(IntList replicas, List<Uuid> directories, IntLis
                 : IntList.of(replicas.stream().filter(id -> !removing.containsInt(id)).mapToInt(id -> id).toArray());
     }
 
+    /** The number of replicas, without those that a reassignment is still adding. */
+    public int replicationFactor() {
+        return replicas.size() - adding.size();
+    }
+
     /** Whether a reassignment is in progress. */
     public boolean isChanging() {
         return !removing.isEmpty() || !adding.isEmpty();
@@ -65,14 +70,15 @@ public record ReplicaAssignment(IntList replicas, List<Uuid> directories, IntLis
      *
      * @param minIsr the topic's {@code min.insync.replicas}; a value above the target's size means all target replicas
      */
-    public boolean isReadyToComplete(List<Integer> isr, int minIsr) {
+    public boolean isReadyToComplete(List<Integer> isr, MinIsr minIsr) {
         if (!isChanging()) {
             return false;
         }
         IntList target = target();
         int required = 1;
         if (!removing.isEmpty()) {
-            required = adding.size() < removing.size() ? target.size() : Math.min(minIsr, target.size());
+            required = adding.size() < removing.size() ? target.size()
+                    : Math.min(minIsr.forReplicas(target.size()), target.size());
         }
         return target.stream().filter(isr::contains).count() >= Math.max(1, required)
                 && target.stream().filter(adding::containsInt).allMatch(isr::contains);
@@ -83,6 +89,6 @@ public record ReplicaAssignment(IntList replicas, List<Uuid> directories, IntLis
      * reassignment in progress. Kafka also counts the replicas being added, and so rejects writes until they catch up.
      */
     public int effectiveMinIsr(int minIsr) {
-        return Math.min(minIsr, Math.max(1, replicas.size() - adding.size()));
+        return Math.min(minIsr, Math.max(1, replicationFactor()));
     }
 }

@@ -34,6 +34,11 @@ public record TopicImage(String name, Uuid id, TreePMap<Integer, PartitionImage>
         return partitions.values().stream().mapToInt(PartitionImage::leaderEpoch).max().orElse(0);
     }
 
+    /** The largest replication factor of any partition. */
+    public int replicationFactor() {
+        return partitions.values().stream().mapToInt(each -> each.assignment().replicationFactor()).max().orElse(0);
+    }
+
     TopicImage with(int partitionId, PartitionImage partition) {
         return new TopicImage(name, id, partitions.plus(partitionId, partition));
     }

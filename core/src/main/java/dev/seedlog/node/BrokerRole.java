@@ -67,6 +67,7 @@ final class BrokerRole {
     private final EffectiveBrokerConfigs configs;
     private final MetadataQuorum quorum;
     private final ControllerChannels channels;
+    private final NewClusterGate newCluster;
     private final ReplicaGateway gateway;
     private final LogDirectories directories;
     private final StorageReporter storage;
@@ -99,6 +100,7 @@ final class BrokerRole {
         this.configs = new EffectiveBrokerConfigs(config);
         this.quorum = quorum;
         this.channels = channels;
+        this.newCluster = new NewClusterGate(channels.requests(), env, config);
         this.gateway = new ReplicaGateway(channels.partitions(), node.mailbox());
         this.directories = new LogDirectories(node.directories().data());
         this.storage = new StorageReporter(node.mailbox());
@@ -138,6 +140,7 @@ final class BrokerRole {
      */
     boolean acceptsRegistration() {
         requireLifecycle().onMetadata(quorum.image());
+        newCluster.onMetadata(quorum.image());
         BrokerImage self = registered();
         return self != null && self.incarnationId().equals(requireLifecycle().incarnationId());
     }
@@ -174,6 +177,7 @@ final class BrokerRole {
             return;
         }
         requireLifecycle().onMetadata(image);
+        newCluster.onMetadata(image);
         reportCordonedDirectories();
         node.workers().onMetadata(image, delta, quorum.appliedOffset());
         if (stalls != null) {
@@ -325,7 +329,7 @@ final class BrokerRole {
 
     private AdminService adminService(TurnBudget turns, AuditLog audit) {
         ClusterIdentity cluster = new ClusterIdentity(node.directories().requireClusterId(), config.nodeId());
-        ListenerChangeGate gate = new ListenerChangeGate(channels.requests(), config, env, quorum::image);
+        ListenerChangeGate gate = new ListenerChangeGate(newCluster, config, env, quorum::image);
         AdminApis apis = new AdminApis(ProcessRole.BROKER, config, cluster, quorum, gate,
                 new BrokerLoggers(node.logLevels(), config.nodeId()), turns);
         return new AdminService(apis, config.config(), cluster, quorum, gate, env.timers(),

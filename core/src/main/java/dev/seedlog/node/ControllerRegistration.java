@@ -9,11 +9,15 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.ClusterMinIsr;
 import dev.seedlog.metadata.ControllerImage;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.raft.Endpoints;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.MinIsrField;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.ControllerRegistrationRequest;
 import dev.seedlog.wire.message.ControllerRegistrationResponse;
@@ -58,7 +62,14 @@ public final class ControllerRegistration {
                         .maxSupportedVersion(range.max()).build()));
         this.request = ControllerRegistrationRequest.builder().controllerId(config.nodeId())
                 .incarnationId(new Uuid(random.nextLong(), random.nextLong())).listeners(listeners)
-                .features(features).build();
+                .features(features).unknownTaggedFields(Extension.fields(minIsrOf(config))).build();
+    }
+
+    private static MinIsrField minIsrOf(NodeConfig config) {
+        return switch (MinIsr.of(config.config())) {
+            case MinIsr.Configured(int value) -> new MinIsrField(value);
+            case MinIsr.Unset() -> new MinIsrField(0);
+        };
     }
 
     /** The features that the controller of a node supports. */
@@ -69,11 +80,17 @@ public final class ControllerRegistration {
     /** Applies committed metadata. */
     public void onMetadata(MetadataImage image) {
         ControllerImage registered = image.cluster().controllers().get(request.controllerId());
-        wanted = image.metadataVersion().hasControllerRegistration()
-                && (registered == null || !registered.incarnationId().equals(request.incarnationId()));
+        wanted = image.metadataVersion().hasControllerRegistration() && (registered == null
+                || !registered.incarnationId().equals(request.incarnationId()) || isMissingMinIsr(registered, image));
         if (wanted && !retry.armed()) {
             ask();
         }
+    }
+
+    /** A Kafka controller or an older release drops the field, which a later active controller then needs. */
+    private static boolean isMissingMinIsr(ControllerImage registered, MetadataImage image) {
+        return registered.isSeedlog() && registered.minIsr().isEmpty()
+                && ClusterMinIsr.of(image.configs()).followsFiles();
     }
 
     private void ask() {

@@ -13,6 +13,7 @@ import dev.seedlog.log.directory.QuarantineReason;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
+import dev.seedlog.metadata.ClusterMinIsr;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
@@ -282,7 +283,8 @@ public final class ReplicaManager implements PartitionLog.Listener, BrokerRegist
                 if (topic != null) {
                     topic.partitions().forEach(this::configure);
                 }
-            } else if (changed.equals(ConfigResource.ALL_BROKERS) || changed.equals(ConfigResource.broker(brokerId))) {
+            } else if (changed.equals(ConfigResource.ALL_BROKERS) || changed.equals(ClusterMinIsr.RESOURCE)
+                    || changed.equals(ConfigResource.broker(brokerId))) {
                 all().forEach(this::configure);
             }
         }

@@ -26,6 +26,7 @@ import dev.seedlog.metadata.ImageLoader;
 import dev.seedlog.metadata.ImageSnapshot;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.feature.MetadataVersion;
 import dev.seedlog.metadata.feature.SupportedFeatures;
@@ -46,6 +47,7 @@ import dev.seedlog.wire.message.CreateTopicsResponse;
 import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import org.pcollections.TreePMap;
 
 /** An active controller on a log in memory, and the requests of brokers and admins to it. */
@@ -75,8 +77,9 @@ public final class ControllerFixture {
 
     private ControllerFixture(MetadataVersion version, TreePMap<String, Short> features,
             boolean deleteTopicEnable, long rebalanceMs) {
-        ControllerSettings settings = new ControllerSettings(CLUSTER, NODE_ID, 3, (short) 1, 1, deleteTopicEnable,
-                SESSION_MS * 1_000_000, new ControllerSettings.Intervals(rebalanceMs * 1_000_000, 0, 0, 0));
+        ControllerSettings settings = new ControllerSettings(CLUSTER, NODE_ID, 3, OptionalInt.of(1), MinIsr.of(1),
+                deleteTopicEnable, SESSION_MS * 1_000_000,
+                new ControllerSettings.Intervals(rebalanceMs * 1_000_000, 0, 0, 0));
         controller = new Controller(settings, new TestSchema(), new SeededRandom(42),
                 BootstrapRecords.checkpoint(version, features), SupportedFeatures.CURRENT,
                 new MetadataBudget(configs -> Long.MAX_VALUE, Long.MAX_VALUE, clock));

@@ -5,6 +5,7 @@ import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
 import java.util.ArrayList;
@@ -54,13 +55,18 @@ final class TestSchema implements ConfigSchema {
     }
 
     @Override
+    public MinIsr minIsr(ConfigsImage configs, String topic) {
+        return MinIsr.of(Integer.parseInt(effectiveTopicValue(configs, topic, "min.insync.replicas")));
+    }
+
+    @Override
     public Config effectiveNodeConfig(ConfigsImage configs) {
         return Config.of(List.of());
     }
 
     @Override
     public List<CreatableTopicConfigs> effectiveTopicConfigs(ConfigsImage configs,
-            TreePMap<String, String> ofTopic) {
+            TreePMap<String, String> ofTopic, int replicationFactor) {
         List<CreatableTopicConfigs> effective = new ArrayList<>();
         DEFAULTS.forEach((key, value) -> effective.add(CreatableTopicConfigs.builder().name(key)
                 .value(ofTopic.containsKey(key) ? ofTopic.get(key) : value).build()));

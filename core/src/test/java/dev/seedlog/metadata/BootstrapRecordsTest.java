@@ -28,12 +28,12 @@ class BootstrapRecordsTest {
     @Test
     void theFirstLeaderWritesOneTransaction() {
         List<MetadataRecord> records =
-                BootstrapRecords.firstRecords(BootstrapRecords.checkpoint(ClusterFeatures.LATEST), 1);
+                BootstrapRecords.firstRecords(BootstrapRecords.checkpoint(ClusterFeatures.LATEST), MinIsr.UNSET);
 
         assertEquals(List.of(MetadataRecordType.BEGIN_TRANSACTION, MetadataRecordType.FEATURE_LEVEL,
                 MetadataRecordType.FEATURE_LEVEL, MetadataRecordType.FEATURE_LEVEL, MetadataRecordType.FEATURE_LEVEL,
                 MetadataRecordType.FEATURE_LEVEL, MetadataRecordType.FEATURE_LEVEL, MetadataRecordType.CONFIG,
-                MetadataRecordType.END_TRANSACTION),
+                MetadataRecordType.CONFIG, MetadataRecordType.END_TRANSACTION),
                 records.stream().map(MetadataRecord::type).toList());
     }
 
@@ -45,17 +45,17 @@ class BootstrapRecordsTest {
     @Test
     void withoutTransactionsThereAreNoBrackets() {
         List<MetadataRecord> records = BootstrapRecords.firstRecords(
-                BootstrapRecords.checkpoint(MetadataVersion.V3_6_IV0, TreePMap.empty()), 1);
+                BootstrapRecords.checkpoint(MetadataVersion.V3_6_IV0, TreePMap.empty()), MinIsr.UNSET);
 
         assertEquals(List.of("metadata.version=12"), features(records));
     }
 
     @Test
     void eligibleReplicasNeedOneMinimumForAllBrokers() {
-        List<MetadataRecord> records =
-                BootstrapRecords.firstRecords(BootstrapRecords.checkpoint(MetadataVersion.LATEST, WITH_ELR), 2);
+        List<MetadataRecord> records = BootstrapRecords
+                .firstRecords(BootstrapRecords.checkpoint(MetadataVersion.LATEST, WITH_ELR), MinIsr.of(2));
 
-        ConfigRecord config = (ConfigRecord) records.get(records.size() - 2).value();
+        ConfigRecord config = (ConfigRecord) records.get(records.size() - 3).value();
         assertEquals(ConfigRecord.builder().resourceType(ConfigResource.BROKER).resourceName("")
                 .name("min.insync.replicas").value("2").build(), config);
     }

@@ -8,6 +8,7 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.Timers;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.record.ValidationRules;
@@ -83,7 +84,7 @@ public final class LoneBroker {
             @Override
             public TopicSettings settings(String topic) {
                 return new TopicSettings(ValidationRules.DEFAULT, CompressionLevels.DEFAULT,
-                        minInsyncReplicas.getAsInt());
+                        MinIsr.of(minInsyncReplicas.getAsInt()));
             }
         };
     }

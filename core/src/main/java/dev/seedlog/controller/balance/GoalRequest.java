@@ -154,7 +154,7 @@ final class GoalRequest {
         if (factor < 1 || factor > staying) {
             throw invalidFactor("The replication factor must be between 1 and " + staying + ", the number of brokers.");
         }
-        int minIsr = new LeadershipChanges(controller).minIsr(topic.name());
+        int minIsr = new LeadershipChanges(controller).minIsr(topic.name()).forReplicas(factor);
         if (factor < minIsr
                 && topic.partitions().values().stream().anyMatch(each -> each.assignment().target().size() > factor)) {
             throw invalidFactor("Topic " + topic.name() + " has min.insync.replicas=" + minIsr + "; lower that setting"

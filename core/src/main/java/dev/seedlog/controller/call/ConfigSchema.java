@@ -3,6 +3,7 @@ package dev.seedlog.controller.call;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +41,13 @@ public interface ConfigSchema {
      */
     @Nullable String effectiveTopicValue(ConfigsImage configs, String topic, String key);
 
+    /** The {@code min.insync.replicas} that this node would use as the leader of a topic's partitions. */
+    MinIsr minIsr(ConfigsImage configs, String topic);
+
     /** The effective configuration of this node. The same object is returned while {@code configs} is the same. */
     Config effectiveNodeConfig(ConfigsImage configs);
 
     /** All configurations of a topic, sorted by name, for the response of CreateTopics. Sensitive values are null. */
-    List<CreatableTopicConfigs> effectiveTopicConfigs(ConfigsImage configs, TreePMap<String, String> ofTopic);
+    List<CreatableTopicConfigs> effectiveTopicConfigs(ConfigsImage configs, TreePMap<String, String> ofTopic,
+            int replicationFactor);
 }

@@ -3,6 +3,9 @@ package dev.seedlog.controller.call;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.metadata.MinIsr;
+import java.util.OptionalInt;
 
 /**
  * The controller settings.
@@ -10,14 +13,14 @@ import dev.seedlog.base.config.Config;
  * @param clusterId the cluster id
  * @param nodeId the id of this node
  * @param defaultPartitions {@code num.partitions}
- * @param defaultReplicationFactor {@code default.replication.factor}
- * @param minInSyncReplicas {@code min.insync.replicas} of this node, for a new cluster
+ * @param defaultReplicationFactor {@code default.replication.factor}; empty if it is unset
+ * @param minIsr {@code min.insync.replicas} in this node's configuration file
  * @param deleteTopicEnable {@code delete.topic.enable}
  * @param sessionTimeoutNanos {@code broker.session.timeout.ms}
  * @param intervals the intervals of periodic tasks
  */
-public record ControllerSettings(String clusterId, int nodeId, int defaultPartitions, short defaultReplicationFactor,
-        int minInSyncReplicas, boolean deleteTopicEnable, long sessionTimeoutNanos,
+public record ControllerSettings(String clusterId, int nodeId, int defaultPartitions,
+        OptionalInt defaultReplicationFactor, MinIsr minIsr, boolean deleteTopicEnable, long sessionTimeoutNanos,
         Intervals intervals) {
 
     /**
@@ -41,9 +44,9 @@ public record ControllerSettings(String clusterId, int nodeId, int defaultPartit
     public static ControllerSettings of(String clusterId, int nodeId, Config config) {
         long rebalanceNanos = config.getBoolean(BrokerConfigKeys.AUTO_LEADER_REBALANCE_ENABLE)
                 ? Nanos.ofSeconds(config.getLong(BrokerConfigKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS)) : 0;
+        ConfigKey factor = BrokerConfigKeys.DEFAULT_REPLICATION_FACTOR;
         return new ControllerSettings(clusterId, nodeId, config.getInt(BrokerConfigKeys.NUM_PARTITIONS),
-                (short) config.getInt(BrokerConfigKeys.DEFAULT_REPLICATION_FACTOR),
-                config.getInt(BrokerConfigKeys.MIN_INSYNC_REPLICAS),
+                config.isSet(factor) ? OptionalInt.of(config.getInt(factor)) : OptionalInt.empty(), MinIsr.of(config),
                 config.getBoolean(BrokerConfigKeys.DELETE_TOPIC_ENABLE),
                 Nanos.ofMillis(config.getLong(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS)),
                 new Intervals(rebalanceNanos,

@@ -43,8 +43,8 @@ public interface ControllerState {
     /** The brokers' remaining replica capacity in the latest image, for use by one request. */
     ReplicaCapacity replicaCapacity();
 
-    /** A sentence for each metadata budget that is nearly full. */
-    List<String> budgetWarnings();
+    /** A sentence for each metadata budget that is nearly full, and for a setting that has not taken effect. */
+    List<String> warnings();
 
     DelegationTokens delegationTokens();
 }

@@ -15,6 +15,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.BalancerImage;
+import dev.seedlog.metadata.ClusterMinIsr;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataImage;
@@ -58,6 +59,7 @@ public final class AlterConfigsHandler {
     private final MetadataImage image;
     private final PartitionIndex partitions;
     private final ConfigSchema schema;
+    private final MinIsrAgreement minIsr;
     private final @Nullable PolicyDecisions policies;
     private final RecordList records = new RecordList();
     private final Map<ConfigResource, Integer> timesAsked = new TreeMap<>();
@@ -69,6 +71,7 @@ public final class AlterConfigsHandler {
         this.image = call.controller().image();
         this.partitions = call.controller().partitions();
         this.schema = call.controller().schema();
+        this.minIsr = new MinIsrAgreement(call.controller());
         this.policies = call.policies();
         this.validated = image.configs();
     }
@@ -141,8 +144,7 @@ public final class AlterConfigsHandler {
                 // Brokers reload files that a value refers to, such as key stores, even if the value is the same.
                 boolean same = Objects.equals(image.configs().value(resource, key), value);
                 if (!same || resource.type() == ConfigResource.BROKER) {
-                    ofResource.add(ConfigRecord.builder().resourceType(resource.type()).resourceName(resource.name())
-                            .name(key).value(value).build());
+                    recordsOf(resource, key, value).forEach(ofResource::add);
                     // As in Kafka, a policy does not see the values that AlterConfigs deletes by omitting them.
                     if (value != null || api == Api.INCREMENTAL_ALTER_CONFIGS) {
                         explicit.put(key, value);
@@ -166,6 +168,16 @@ public final class AlterConfigsHandler {
             }
             results.put(resource, e.rejection());
         }
+    }
+
+    /** Deleting the cluster-wide {@code min.insync.replicas} returns it to the controllers' configuration files. */
+    private List<MetadataRecord> recordsOf(ConfigResource resource, String key, @Nullable String value) {
+        if (resource.equals(ConfigResource.ALL_BROKERS) && key.equals(MIN_IN_SYNC_REPLICAS)) {
+            return (value == null ? minIsr.afterDeletion() : new ClusterMinIsr(ClusterMinIsr.Origin.OPERATOR, value))
+                    .toRecords();
+        }
+        return List.of(MetadataRecord.of(ConfigRecord.builder().resourceType(resource.type())
+                .resourceName(resource.name()).name(key).value(value).build()));
     }
 
     /**
@@ -328,10 +340,6 @@ public final class AlterConfigsHandler {
         if (!image.features().eligibleLeaderReplicasEnabled() || resource.type() != ConfigResource.BROKER
                 || !key.equals(MIN_IN_SYNC_REPLICAS)) {
             return;
-        }
-        if (resource.name().isEmpty() && value == null) {
-            throw new RejectedException(ErrorCode.INVALID_CONFIG, MIN_IN_SYNC_REPLICAS
-                    + " cannot be removed from the cluster while eligible leader replicas are enabled.");
         }
         if (!resource.name().isEmpty() && value != null) {
             throw new RejectedException(ErrorCode.INVALID_CONFIG, MIN_IN_SYNC_REPLICAS

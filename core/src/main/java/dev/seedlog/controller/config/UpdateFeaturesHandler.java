@@ -8,11 +8,13 @@ import dev.seedlog.controller.call.SimpleControllerCall;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.ClusterMinIsr;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ControllerImage;
 import dev.seedlog.metadata.ImageSnapshot;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.metadata.feature.MetadataVersion;
 import dev.seedlog.metadata.feature.SupportedFeatures;
 import dev.seedlog.metadata.feature.VersionRange;
@@ -70,13 +72,13 @@ public final class UpdateFeaturesHandler {
 
     private final MetadataImage image;
     private final SupportedFeatures supported;
-    private final int minInSyncReplicas;
+    private final MinIsr minIsr;
     private final List<Integer> otherVoters;
 
     UpdateFeaturesHandler(ControllerState controller) {
         this.image = controller.image();
         this.supported = controller.supported();
-        this.minInSyncReplicas = controller.settings().minInSyncReplicas();
+        this.minIsr = controller.settings().minIsr();
         this.otherVoters =
                 controller.voters().ids().stream().filter(id -> id != controller.settings().nodeId()).toList();
     }
@@ -196,21 +198,21 @@ public final class UpdateFeaturesHandler {
     private List<MetadataRecord> oneMinInSyncForAll() {
         List<MetadataRecord> records = new ArrayList<>();
         if (image.configs().value(ConfigResource.ALL_BROKERS, MIN_IN_SYNC_REPLICAS) == null) {
-            records.add(setting(ConfigResource.ALL_BROKERS, Integer.toString(minInSyncReplicas)));
+            records.addAll(ClusterMinIsr.ofFiles(minIsr).toRecords());
         }
         for (Map.Entry<ConfigResource, TreePMap<String, String>> entry : image.configs().byResource().entrySet()) {
             ConfigResource resource = entry.getKey();
             if (resource.type() == ConfigResource.BROKER && !resource.equals(ConfigResource.ALL_BROKERS)
                     && entry.getValue().get(MIN_IN_SYNC_REPLICAS) != null) {
-                records.add(setting(resource, null));
+                records.add(deletion(resource));
             }
         }
         return records;
     }
 
-    private static MetadataRecord setting(ConfigResource resource, @Nullable String value) {
+    private static MetadataRecord deletion(ConfigResource resource) {
         return MetadataRecord.of(ConfigRecord.builder().resourceType(resource.type()).resourceName(resource.name())
-                .name(MIN_IN_SYNC_REPLICAS).value(value).build());
+                .name(MIN_IN_SYNC_REPLICAS).value(null).build());
     }
 
     private static RejectedException rejected(FeatureUpdateKey update, String why) {

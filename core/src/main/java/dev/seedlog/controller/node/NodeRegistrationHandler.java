@@ -14,6 +14,8 @@ import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.feature.MetadataVersion;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.MinIsrField;
 import dev.seedlog.wire.message.ControllerRegistrationRequest;
 import dev.seedlog.wire.message.ControllerRegistrationResponse;
 import dev.seedlog.wire.message.UnregisterBrokerRequest;
@@ -83,7 +85,7 @@ public final class NodeRegistrationHandler {
         }
         RegisterControllerRecord record = RegisterControllerRecord.builder().controllerId(request.controllerId())
                 .incarnationId(request.incarnationId()).zkMigrationReady(false).endPoints(endpoints).features(features)
-                .build();
+                .unknownTaggedFields(Extension.fields(MinIsrField.in(request))).build();
         return Decision.atomic(List.of(MetadataRecord.of(record)), ControllerRegistrationResponse.builder().build());
     }
 

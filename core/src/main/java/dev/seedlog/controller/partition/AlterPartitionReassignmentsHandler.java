@@ -174,7 +174,7 @@ public final class AlterPartitionReassignmentsHandler {
             ListPartitionReassignmentsRequest request) {
         if (BudgetWarningsWantedField.isIn(request)) {
             return Decision.read(ListPartitionReassignmentsResponse.builder().errorMessage(null)
-                    .unknownTaggedFields(Extension.fields(new BudgetWarningsField(call.controller().budgetWarnings())))
+                    .unknownTaggedFields(Extension.fields(new BudgetWarningsField(call.controller().warnings())))
                     .build());
         }
         return BalancerStatusWantedField.isIn(request) ? call.controller().balancer().describe(call.at())

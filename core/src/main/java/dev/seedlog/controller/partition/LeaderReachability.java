@@ -79,7 +79,8 @@ public final class LeaderReachability {
         int leader = partition.leader();
         List<Integer> live = partition.replicas().stream()
                 .filter(changes.inOnlineDirectory(partition, image.cluster()::isActive)::test).toList();
-        int minIsr = Math.min(changes.minIsr(topic.name()), partition.replicas().size());
+        int minIsr = Math.min(changes.minIsr(topic.name()).forPartition(partition.assignment()),
+                partition.replicas().size());
         // A single follower may itself be at fault, so a leader that can continue without that follower stays.
         if ((minIsr == 1 && live.size() <= 2) || !live.stream()
                 .allMatch(id -> id == leader || (isHealthy.test(id) && sessions.cannotReach(id, leader)))) {

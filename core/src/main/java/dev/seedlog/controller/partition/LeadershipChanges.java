@@ -12,6 +12,7 @@ import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ControllerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.metadata.PartitionCondition;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
@@ -39,7 +40,6 @@ import org.jspecify.annotations.Nullable;
 public final class LeadershipChanges {
 
     private static final byte RECOVERING = 1;
-    private static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
     private static final String UNCLEAN_LEADER_ELECTION = "unclean.leader.election.enable";
 
     private final MetadataImage image;
@@ -53,7 +53,7 @@ public final class LeadershipChanges {
     private @Nullable TopicRules lastAsked;
 
     /** The configurations of a topic that leader elections depend on. */
-    private record TopicRules(String topic, int minIsr, boolean uncleanElectionEnabled) {
+    private record TopicRules(String topic, MinIsr minIsr, boolean uncleanElectionEnabled) {
     }
 
     public LeadershipChanges(ControllerState controller) {
@@ -113,8 +113,9 @@ public final class LeadershipChanges {
     /** Removes a stalled broker from each ISR that has {@code min.insync.replicas} healthy members without it. */
     public List<MetadataRecord> brokerStalled(int broker, IntPredicate isHealthy) {
         return changeEach(partitions.on(broker), (topic, partition) -> {
+            int minIsr = minIsr(topic.name()).forPartition(partition.assignment());
             boolean isDispensable = partition.isr().containsInt(broker) && partition.isr().stream()
-                    .filter(inOnlineDirectory(partition, isHealthy)::test).count() >= minIsr(topic.name());
+                    .filter(inOnlineDirectory(partition, isHealthy)::test).count() >= minIsr;
             return !isDispensable ? null
                     : changer(topic, partition, isHealthy.or(id -> id != broker && id == partition.leader()))
                             .isr(without(partition.isr(), broker));
@@ -358,15 +359,14 @@ public final class LeadershipChanges {
     }
 
     /** The effective {@code min.insync.replicas} of a topic. */
-    public int minIsr(String topic) {
+    public MinIsr minIsr(String topic) {
         return rulesOf(topic).minIsr;
     }
 
     /** Returns a topic's election settings. The last result is cached, because callers iterate topic by topic. */
     private TopicRules rulesOf(String topic) {
         if (lastAsked == null || !lastAsked.topic.equals(topic)) {
-            String minIsr = schema.effectiveTopicValue(image.configs(), topic, MIN_IN_SYNC_REPLICAS);
-            lastAsked = new TopicRules(topic, minIsr == null ? 1 : Integer.parseInt(minIsr),
+            lastAsked = new TopicRules(topic, schema.minIsr(image.configs(), topic),
                     "true".equals(schema.effectiveTopicValue(image.configs(), topic, UNCLEAN_LEADER_ELECTION)));
         }
         return lastAsked;

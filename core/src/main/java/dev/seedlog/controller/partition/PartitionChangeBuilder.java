@@ -4,6 +4,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.metadata.feature.MetadataVersion;
@@ -57,7 +58,7 @@ public final class PartitionChangeBuilder {
 
     private final PartitionImage partition;
     private final Rules rules;
-    private final int minIsr;
+    private final MinIsr minIsr;
     private IntPredicate mayLead;
     private Election election = Election.ONLINE;
     private List<Integer> uncleanShutdown = List.of();
@@ -88,7 +89,7 @@ public final class PartitionChangeBuilder {
      * @param mayLead whether a broker is active and the replica's directory is online
      * @param minIsr {@code min.insync.replicas} of the topic
      */
-    PartitionChangeBuilder(PartitionImage partition, Rules rules, IntPredicate mayLead, int minIsr) {
+    PartitionChangeBuilder(PartitionImage partition, Rules rules, IntPredicate mayLead, MinIsr minIsr) {
         this.partition = partition;
         this.rules = rules;
         this.mayLead = mayLead;
@@ -263,7 +264,7 @@ public final class PartitionChangeBuilder {
     }
 
     private boolean isAtMinimum() {
-        return isr.size() >= newAssignment().effectiveMinIsr(minIsr);
+        return isr.size() >= newAssignment().effectiveMinIsr(minIsr.guaranteed());
     }
 
     private ReplicaAssignment newAssignment() {

@@ -27,6 +27,7 @@ public final class ReplicaPlacer {
 
     private static final int OUTDATED = 0;
 
+    private final MetadataImage image;
     private final List<UsableBroker> usable;
     private final ReplicaCapacity capacity;
     private final RandomSource random;
@@ -40,6 +41,7 @@ public final class ReplicaPlacer {
     private boolean isRemainder = true;
 
     public ReplicaPlacer(MetadataImage image, ReplicaCapacity capacity, RandomSource random) {
+        this.image = image;
         this.usable = UsableBroker.of(image);
         this.capacity = capacity;
         // The production source is cryptographic, which is too slow for tie breakers.
@@ -63,18 +65,32 @@ public final class ReplicaPlacer {
      * @throws RejectedException with INVALID_REPLICATION_FACTOR if there are not enough brokers
      */
     public List<IntList> place(Collection<PartitionImage> existing, int partitions, int replicationFactor) {
-        requireEnoughBrokers(usable, replicationFactor);
+        return place(usable, existing, partitions, replicationFactor);
+    }
+
+    /** Places a new topic with the {@link DefaultReplicationFactor}, on a stopping broker too if it needs one. */
+    public List<IntList> placeWithDefaultFactor(int partitions) {
+        int factor = DefaultReplicationFactor.of(image);
+        if (usable.size() >= factor) {
+            return place(List.of(), partitions, factor);
+        }
+        return place(UsableBroker.includingStopping(image), List.of(), partitions, factor);
+    }
+
+    private List<IntList> place(List<UsableBroker> brokers, Collection<PartitionImage> existing, int partitions,
+            int replicationFactor) {
+        requireEnoughBrokers(brokers, replicationFactor);
         beginTopic(existing);
         List<IntList> placed = new ArrayList<>(partitions);
         for (int left = partitions; left > 0; left--) {
             long laterReplicas = (long) (left - 1) * replicationFactor;
             if (rankedFactor != replicationFactor || isRemainder != laterReplicas < ranking.size()) {
-                rankAll(replicationFactor, laterReplicas);
+                rankAll(brokers, replicationFactor, laterReplicas);
             }
-            IntList brokers = IntList.of(ranking.choose(replicationFactor));
-            count(brokers);
-            reserve(brokers);
-            placed.add(brokers);
+            IntList chosen = IntList.of(ranking.choose(replicationFactor));
+            count(chosen);
+            reserve(chosen);
+            placed.add(chosen);
         }
         return placed;
     }
@@ -109,8 +125,8 @@ public final class ReplicaPlacer {
         leaders.merge(brokers.getInt(0), 1, Integer::sum);
     }
 
-    private void rankAll(int replicationFactor, long laterReplicas) {
-        List<UsableBroker> candidates = capacity.select(usable, replicationFactor);
+    private void rankAll(List<UsableBroker> brokers, int replicationFactor, long laterReplicas) {
+        List<UsableBroker> candidates = capacity.select(brokers, replicationFactor);
         rankedFactor = replicationFactor;
         isRemainder = laterReplicas < candidates.size();
         ranking = new BrokerRanking(candidates);

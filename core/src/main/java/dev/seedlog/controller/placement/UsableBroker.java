@@ -20,12 +20,22 @@ record UsableBroker(int id, String rack, boolean fenced) {
      * cordoned directories are excluded.
      */
     static List<UsableBroker> of(MetadataImage image) {
+        return of(image, false);
+    }
+
+    /** Like {@link #of(MetadataImage)}, but a broker that shuts down counts as the fenced broker that it is about to become. */
+    static List<UsableBroker> includingStopping(MetadataImage image) {
+        return of(image, true);
+    }
+
+    private static List<UsableBroker> of(MetadataImage image, boolean includesStopping) {
         BalancerImage balancer = BalancerImage.of(image);
         List<UsableBroker> usable = new ArrayList<>();
         for (BrokerImage broker : image.cluster().brokers().values()) {
-            boolean shuttingDown = broker.inControlledShutdown() && !broker.fenced();
-            if (!shuttingDown && !broker.isCordoned() && !balancer.isDecommissioning(broker.id())) {
-                usable.add(new UsableBroker(broker.id(), broker.rack() == null ? "" : broker.rack(), broker.fenced()));
+            boolean isExcluded = !includesStopping && broker.inControlledShutdown() && !broker.fenced();
+            if (!isExcluded && !broker.isCordoned() && !balancer.isDecommissioning(broker.id())) {
+                String rack = broker.rack() == null ? "" : broker.rack();
+                usable.add(new UsableBroker(broker.id(), rack, !broker.isActive()));
             }
         }
         return usable;

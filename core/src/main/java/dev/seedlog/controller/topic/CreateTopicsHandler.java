@@ -40,6 +40,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -188,12 +189,14 @@ public final class CreateTopicsHandler {
         }
         // num.partitions and default.replication.factor apply where the request specifies -1.
         int count = topic.numPartitions() == BY_DEFAULT ? settings.defaultPartitions() : topic.numPartitions();
-        short factor = topic.replicationFactor() == BY_DEFAULT ? settings.defaultReplicationFactor()
-                : topic.replicationFactor();
+        OptionalInt factor = topic.replicationFactor() == BY_DEFAULT ? settings.defaultReplicationFactor()
+                : OptionalInt.of(topic.replicationFactor());
         records.reservePartitions(count);
         quota.requireWithinRate();
         Map<Integer, PartitionImage> partitions = new TreeMap<>();
-        for (IntList replicas : placer.place(List.of(), count, factor)) {
+        List<IntList> placed = factor.isPresent() ? placer.place(List.of(), count, factor.getAsInt())
+                : placer.placeWithDefaultFactor(count);
+        for (IntList replicas : placed) {
             int id = partitions.size();
             partitions.put(id, NewPartitions.create(image, replicas, ErrorCode.INVALID_REPLICATION_FACTOR, id));
         }
@@ -244,12 +247,13 @@ public final class CreateTopicsHandler {
         partitions
                 .forEach((partition, created) -> ofTopic.add(created.toRecord(id, partition, image.metadataVersion())));
         records.addAll(ofTopic);
+        short factor = (short) requireNonNull(partitions.get(0)).replicas().size();
         return CreatableTopicResult.builder().errorMessage(null)
                 .name(name)
                 .topicId(id)
                 .numPartitions(partitions.size())
-                .replicationFactor((short) requireNonNull(partitions.get(0)).replicas().size())
-                .configs(schema.effectiveTopicConfigs(image.configs(), configs))
+                .replicationFactor(factor)
+                .configs(schema.effectiveTopicConfigs(image.configs(), configs, factor))
                 .build();
     }
 

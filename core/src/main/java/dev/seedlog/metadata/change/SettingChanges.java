@@ -5,8 +5,10 @@ import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigType;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.BalancerImage;
+import dev.seedlog.metadata.ClusterMinIsr;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataDelta;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.security.QuotaEntity;
 import java.util.Collections;
 import java.util.Map;
@@ -36,6 +38,11 @@ final class SettingChanges {
                         BalancerImage.of(delta.after()).goals(), true, listener);
                 continue;
             }
+            if (resource.equals(ClusterMinIsr.RESOURCE)) {
+                compare(Subject.THIS_NODE, "Cluster-wide setting", minIsr(delta.before()), minIsr(delta.after()), true,
+                        listener);
+                continue;
+            }
             boolean isShown = resource.type() != ConfigResource.BROKER;
             compare(subject(resource), name(resource), delta.before().configs().of(resource),
                     delta.after().configs().of(resource),
@@ -49,6 +56,10 @@ final class SettingChanges {
                         delta.after().security().quotas().get(entity), true, listener);
             }
         }
+    }
+
+    private static Map<String, ClusterMinIsr> minIsr(MetadataImage image) {
+        return Collections.singletonMap(ClusterMinIsr.KEY, ClusterMinIsr.of(image.configs()));
     }
 
     private static void compare(Subject subject, String name, @Nullable Map<String, ?> before,

@@ -65,10 +65,13 @@ public record InitialMetadata(VoterSet voters, boolean isProvisional, List<Metad
         }
     }
 
-    /** Returns whether the configuration describes a single-node cluster, which has no other nodes to wait for. */
+    /**
+     * Returns whether the configuration describes a single-node cluster, which has no other nodes to wait for. Such a
+     * node does not ask for several replicas of its internal topics.
+     */
     private static boolean isWholeCluster(NodeConfig node) {
         return MetadataBootstrap.isSoleVoter(node) && node.has(ProcessRole.BROKER)
-                && node.config().getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR) == 1;
+                && node.config().getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR) <= 1;
     }
 
     /**

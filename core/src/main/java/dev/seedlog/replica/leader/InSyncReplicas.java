@@ -2,6 +2,7 @@ package dev.seedlog.replica.leader;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.replica.metrics.IsrMeters;
@@ -164,13 +165,13 @@ final class InSyncReplicas {
     }
 
     /** Whether the committed ISR allows the controller to complete a reassignment. */
-    boolean isReassignmentReady(int minIsr) {
+    boolean isReassignmentReady(MinIsr minIsr) {
         return assignment.isReadyToComplete(committed, minIsr);
     }
 
     /** The state for metrics. */
     IsrStatus status(int minimum) {
-        return new IsrStatus(committed.size(), replicas.size() - assignment.adding().size(), minimum,
+        return new IsrStatus(committed.size(), assignment.replicationFactor(), minimum,
                 assignment.isChanging());
     }
 
@@ -178,7 +179,8 @@ final class InSyncReplicas {
      * See {@link ReplicaAssignment#effectiveMinIsr}. A Kafka controller may have kept a replica eligible because it
      * expects commits to stop at Kafka's higher minimum, so that minimum applies unless the ELR is known to be empty.
      */
-    int effectiveMinIsr(int minIsr) {
+    int effectiveMinIsr(MinIsr setting) {
+        int minIsr = setting.forPartition(assignment);
         return epochWithoutElr == partitionEpoch ? assignment.effectiveMinIsr(minIsr)
                 : Math.min(minIsr, replicas.size());
     }

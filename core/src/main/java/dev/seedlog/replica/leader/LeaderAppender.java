@@ -171,7 +171,7 @@ public final class LeaderAppender {
         InSyncReplicas replicas = leader.replicas();
         return AppendOutcome.rejected(ErrorCode.NOT_ENOUGH_REPLICAS, replicas.committedCount() + " of "
                 + replicas.replicaCount() + " replicas are in sync, fewer than min.insync.replicas="
-                + leader.settings().minInsyncReplicas());
+                + leader.settings().minInsyncReplicas().forReplicas(replicas.replicaCount()));
     }
 
     private @Nullable ErrorCode rejectionOf(PartitionLeader leader, RecordBatch batch,

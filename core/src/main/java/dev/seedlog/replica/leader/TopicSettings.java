@@ -1,5 +1,6 @@
 package dev.seedlog.replica.leader;
 
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.record.ValidationRules;
 
@@ -10,5 +11,5 @@ import dev.seedlog.record.ValidationRules;
  * @param compressionLevels the levels for recompression
  * @param minInsyncReplicas {@code min.insync.replicas}
  */
-public record TopicSettings(ValidationRules rules, CompressionLevels compressionLevels, int minInsyncReplicas) {
+public record TopicSettings(ValidationRules rules, CompressionLevels compressionLevels, MinIsr minInsyncReplicas) {
 }

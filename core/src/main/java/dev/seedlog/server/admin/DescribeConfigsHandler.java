@@ -2,12 +2,14 @@ package dev.seedlog.server.admin;
 
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.controller.call.TopicNames;
+import dev.seedlog.controller.placement.DefaultReplicationFactor;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigSource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.TurnBudget;
 import dev.seedlog.request.TurnBudget.Progress;
@@ -105,14 +107,15 @@ final class DescribeConfigsHandler {
                 if (problem != null) {
                     return rejected(resource, ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
                 }
-                return image.topics().topic(name) == null
-                        ? rejected(resource, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "")
-                        : described(resource, describer.topic(configs, name), request);
+                TopicImage topic = image.topics().topic(name);
+                return topic == null ? rejected(resource, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "")
+                        : described(resource, describer.topic(configs, name, topic.replicationFactor()), request);
             case ConfigResource.BROKER:
                 if (name.isEmpty()) {
                     return described(resource, describer.allBrokers(configs), request);
                 }
-                return name.equals(String.valueOf(brokerId)) ? described(resource, describer.broker(configs), request)
+                return name.equals(String.valueOf(brokerId))
+                        ? described(resource, describer.broker(configs, DefaultReplicationFactor.of(image)), request)
                         : rejected(resource, ErrorCode.INVALID_REQUEST, "Unexpected broker id, expected " + brokerId
                                 + " or empty string, but received " + name);
             case ConfigResource.GROUP:

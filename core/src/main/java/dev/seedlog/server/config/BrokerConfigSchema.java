@@ -9,12 +9,14 @@ import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigTexts;
 import dev.seedlog.base.config.ConfigType;
 import dev.seedlog.base.config.TopicConfig;
+import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigSource;
 import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
 import java.util.ArrayList;
@@ -174,13 +176,18 @@ public final class BrokerConfigSchema implements ConfigSchema {
     }
 
     @Override
+    public MinIsr minIsr(ConfigsImage configs, String topic) {
+        return effective.minIsr(configs, configs.of(ConfigResource.topic(topic)), effective.of(configs, topic));
+    }
+
+    @Override
     public Config effectiveNodeConfig(ConfigsImage configs) {
         return ofNode.of(configs);
     }
 
     @Override
     public List<CreatableTopicConfigs> effectiveTopicConfigs(ConfigsImage configs,
-            TreePMap<String, String> ofTopic) {
+            TreePMap<String, String> ofTopic, int replicationFactor) {
         TopicConfig config = effective.ofNew(configs, ofTopic);
         List<CreatableTopicConfigs> all = new ArrayList<>();
         if (configs != inheritedFrom) {
@@ -188,6 +195,12 @@ public final class BrokerConfigSchema implements ConfigSchema {
             inherited.clear();
         }
         for (ConfigKey key : ConfigDefinition.TOPIC.keys()) {
+            if (key.equals(TopicConfigKeys.MIN_INSYNC_REPLICAS)) {
+                ConfigDescriber.Described minIsr = describer.minIsr(configs, ofTopic, config, replicationFactor);
+                all.add(CreatableTopicConfigs.builder().name(key.name()).value(minIsr.value())
+                        .configSource(minIsr.source().id()).build());
+                continue;
+            }
             CreatableTopicConfigs described =
                     ofTopic.containsKey(key.name()) ? describe(key, config, ConfigSource.TOPIC)
                             : inherited.computeIfAbsent(key.name(),

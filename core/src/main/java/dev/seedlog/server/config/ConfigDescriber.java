@@ -9,10 +9,13 @@ import dev.seedlog.base.config.ConfigSynonym;
 import dev.seedlog.base.config.ConfigTexts;
 import dev.seedlog.base.config.ConfigUpdateMode;
 import dev.seedlog.base.config.TopicConfig;
+import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.metadata.ClusterMinIsr;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigSource;
 import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.metadata.MinIsr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,18 +77,35 @@ public final class ConfigDescriber {
     }
 
     /** All configurations of a topic, sorted by name. */
-    public List<Described> topic(ConfigsImage configs, String topic) {
+    public List<Described> topic(ConfigsImage configs, String topic, int replicationFactor) {
         TreePMap<String, String> own = configs.of(ConfigResource.topic(topic));
         TopicConfig comesTo = effective.of(configs, topic);
         List<Described> all = new ArrayList<>();
         for (ConfigKey key : ConfigDefinition.TOPIC.keys()) {
             List<Value> values = topicValues(configs, own, key);
-            if (!values.isEmpty() || !InternalKeys.contains(key.name())) {
+            if (key.equals(TopicConfigKeys.MIN_INSYNC_REPLICAS)) {
+                all.add(minIsr(configs, own, comesTo, replicationFactor));
+            } else if (!values.isEmpty() || !InternalKeys.contains(key.name())) {
                 // A synonym may have another unit: log.retention.hours=1 is retention.ms=3600000.
                 all.add(new Described(key.name(), key, false, ConfigTexts.of(comesTo.value(key)), values));
             }
         }
         return all;
+    }
+
+    /** A topic's {@code min.insync.replicas}, whose default depends on the replication factor. */
+    Described minIsr(ConfigsImage configs, TreePMap<String, String> own, TopicConfig config, int replicationFactor) {
+        ConfigKey key = TopicConfigKeys.MIN_INSYNC_REPLICAS;
+        MinIsr minIsr = effective.minIsr(configs, own, config);
+        return minIsr.equals(MinIsr.UNSET) ? ofComputedDefault(key, false, minIsr.forReplicas(replicationFactor))
+                : new Described(key.name(), key, false, Integer.toString(minIsr.guaranteed()),
+                        topicValues(configs, own, key));
+    }
+
+    private static Described ofComputedDefault(ConfigKey key, boolean readOnly, int value) {
+        String text = Integer.toString(value);
+        return new Described(key.name(), key, readOnly, text,
+                List.of(new Value(key.name(), text, ConfigSource.DEFAULT)));
     }
 
     /** The source of a topic's value. */
@@ -102,13 +122,21 @@ public final class ConfigDescriber {
         return values;
     }
 
-    /** All configurations of this broker, sorted by name, followed by those of listeners and unknown ones. */
-    public List<Described> broker(ConfigsImage configs) {
+    /**
+     * All configurations of this broker, sorted by name, followed by those of listeners and unknown ones.
+     *
+     * @param defaultFactor the replication factor of new topics if {@code default.replication.factor} is unset
+     */
+    public List<Described> broker(ConfigsImage configs, int defaultFactor) {
         List<Described> all = new ArrayList<>();
         for (ConfigKey key : ConfigDefinition.BROKER.keys()) {
             List<Value> values = fromNewestName(brokerValues(configs, names(key)), names(key));
             boolean set = !values.isEmpty() && values.get(0).source() != ConfigSource.DEFAULT;
-            if (set || !InternalKeys.contains(key.name())) {
+            if (!set && key.equals(BrokerConfigKeys.DEFAULT_REPLICATION_FACTOR)) {
+                all.add(ofComputedDefault(key, true, defaultFactor));
+            } else if (!set && key.equals(BrokerConfigKeys.MIN_INSYNC_REPLICAS)) {
+                all.add(ofComputedDefault(key, false, MinIsr.UNSET.forReplicas(defaultFactor)));
+            } else if (set || !InternalKeys.contains(key.name())) {
                 all.add(ofBroker(key.name(), values));
             }
         }
@@ -154,9 +182,15 @@ public final class ConfigDescriber {
     /** The dynamic configurations of all brokers. */
     public List<Described> allBrokers(ConfigsImage configs) {
         List<Described> all = new ArrayList<>();
-        configs.of(ConfigResource.ALL_BROKERS).forEach((name, text) -> all.add(ofBroker(name,
+        setForAllBrokers(configs).forEach((name, text) -> all.add(ofBroker(name,
                 List.of(new Value(name, text, ConfigSource.DYNAMIC_DEFAULT_BROKER)))));
         return all;
+    }
+
+    /** The cluster-wide values, without the stand-in for an unset {@code min.insync.replicas}. */
+    private static TreePMap<String, String> setForAllBrokers(ConfigsImage configs) {
+        TreePMap<String, String> stored = configs.of(ConfigResource.ALL_BROKERS);
+        return ClusterMinIsr.of(configs).isUnset() ? stored.minus(ClusterMinIsr.KEY) : stored;
     }
 
     /** The names of listener settings and unknown ones that were set for this broker or for all. */
@@ -219,7 +253,8 @@ public final class ConfigDescriber {
         if (dynamic != null) {
             values.add(new Value(name, dynamic, ConfigSource.DYNAMIC_BROKER));
         }
-        String forAll = configs.value(ConfigResource.ALL_BROKERS, name);
+        String forAll = name.equals(ClusterMinIsr.KEY) ? setForAllBrokers(configs).get(name)
+                : configs.value(ConfigResource.ALL_BROKERS, name);
         if (forAll != null) {
             values.add(new Value(name, forAll, ConfigSource.DYNAMIC_DEFAULT_BROKER));
         }

@@ -9,8 +9,11 @@ import dev.seedlog.base.config.ConfigUpdateMode;
 import dev.seedlog.base.config.TopicConfig;
 import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.base.config.node.ProcessRole;
+import dev.seedlog.metadata.ClusterMinIsr;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.metadata.MinIsr;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -48,6 +51,24 @@ public final class EffectiveTopicConfigs {
      */
     public TopicConfig of(ConfigsImage configs, String topic) {
         return of(configs, configs.of(ConfigResource.topic(topic)), "topic " + topic);
+    }
+
+    /**
+     * The {@code min.insync.replicas} of a topic with these values of its own. A stored cluster-wide value that only
+     * stands in for an unset value is skipped. The node's properties then apply, unless the node is a controller, whose
+     * properties take effect when all voters agree.
+     *
+     * @param config the topic's effective configuration
+     */
+    MinIsr minIsr(ConfigsImage configs, TreePMap<String, String> ofTopic, TopicConfig config) {
+        ClusterMinIsr cluster = ClusterMinIsr.of(configs);
+        boolean isSetDynamically = ofTopic.containsKey(ClusterMinIsr.KEY)
+                || configs.value(ConfigResource.broker(node.nodeId()), ClusterMinIsr.KEY) != null
+                || (cluster.value() != null && !cluster.isUnset());
+        if (isSetDynamically) {
+            return MinIsr.of(config.getInt(TopicConfigKeys.MIN_INSYNC_REPLICAS));
+        }
+        return cluster.isUnset() && node.has(ProcessRole.CONTROLLER) ? MinIsr.UNSET : MinIsr.of(node.config());
     }
 
     /** The configuration of a topic that gets these values of its own. */

@@ -61,7 +61,7 @@ public final class ImageTopicConfigs implements TopicConfigs {
     public TopicSettings settings(String topic) {
         ask(topic);
         if (lastSettings == null) {
-            lastSettings = settingsOf(of(topic));
+            lastSettings = settingsOf(topic, of(topic));
         }
         return lastSettings;
     }
@@ -126,7 +126,7 @@ public final class ImageTopicConfigs implements TopicConfigs {
                 : requireNonNull(metadata.image().configs().value(ConfigResource.topic(topic), key.name()));
     }
 
-    private TopicSettings settingsOf(TopicConfig config) {
+    private TopicSettings settingsOf(String topic, TopicConfig config) {
         boolean appendTime = config.getString(TopicConfigKeys.MESSAGE_TIMESTAMP_TYPE).equals("LogAppendTime");
         ValidationRules rules = new ValidationRules(
                 config.getList(TopicConfigKeys.CLEANUP_POLICY).contains("compact"),
@@ -140,7 +140,9 @@ public final class ImageTopicConfigs implements TopicConfigs {
         CompressionLevels levels = new CompressionLevels(config.getInt(TopicConfigKeys.COMPRESSION_GZIP_LEVEL),
                 config.getInt(TopicConfigKeys.COMPRESSION_LZ4_LEVEL),
                 config.getInt(TopicConfigKeys.COMPRESSION_ZSTD_LEVEL));
-        return new TopicSettings(rules, levels, config.getInt(TopicConfigKeys.MIN_INSYNC_REPLICAS));
+        ConfigsImage configs = metadata.image().configs();
+        return new TopicSettings(rules, levels,
+                effective.minIsr(configs, configs.of(ConfigResource.topic(topic)), config));
     }
 
     /** {@code internal.segment.bytes} has precedence. It allows smaller segments than the public configuration. */

@@ -3,8 +3,10 @@ package dev.seedlog.server.service;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.base.config.TopicConfigKeys;
 import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The settings of a topic that a broker creates on first use.
@@ -32,8 +34,22 @@ public record NewTopicSettings(int partitions, short replicas, ConfigKey replica
         return new NewTopicSettings(node.getInt(partitions), (short) node.getInt(replicas), replicas, configs);
     }
 
+    /**
+     * These settings with an internal topic's {@code min.insync.replicas}. If the controller chooses the replication
+     * factor and the node does not set {@code key}, the topic gets no value: the default assumes three replicas.
+     */
+    public NewTopicSettings withMinIsr(Config node, ConfigKey key, int value) {
+        if (replicas == OF_CONTROLLER && !node.isSet(key)) {
+            return this;
+        }
+        Map<String, String> all = new TreeMap<>(configs);
+        all.put(TopicConfigKeys.MIN_INSYNC_REPLICAS.name(), String.valueOf(value));
+        return new NewTopicSettings(partitions, replicas, replicasKey, all);
+    }
+
     /** The setting that decides the replication factor, for the log. */
     public String describeReplicas() {
-        return replicas == OF_CONTROLLER ? "the controller's " + replicasKey : replicasKey + "=" + replicas;
+        return replicas == OF_CONTROLLER ? "the controller's " + BrokerConfigKeys.DEFAULT_REPLICATION_FACTOR
+                : replicasKey + "=" + replicas;
     }
 }

@@ -105,14 +105,15 @@ public final class ShareCoordinators implements BrokerService {
         configs.put("compression.type", "producer");
         configs.put("segment.bytes",
                 String.valueOf(config.getInt(BrokerConfigKeys.SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES)));
-        configs.put("min.insync.replicas", String.valueOf(
-                Math.min(config.getInt(replicas),
-                        config.getInt(BrokerConfigKeys.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR))));
         configs.put("retention.ms", "-1");
         // A broker's log.retention.bytes would delete the snapshots of idle share partitions.
         configs.put("retention.bytes", "-1");
-        return new CoordinatorTopic(TOPIC, ShareStateClient.KEY_TYPE, NewTopicSettings.of(config,
-                BrokerConfigKeys.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS, replicas, configs), List.of());
+        NewTopicSettings settings = NewTopicSettings.of(config,
+                BrokerConfigKeys.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS, replicas, configs);
+        ConfigKey minIsr = BrokerConfigKeys.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR;
+        int cap = settings.replicas() > 0 ? settings.replicas() : Integer.MAX_VALUE;
+        return new CoordinatorTopic(TOPIC, ShareStateClient.KEY_TYPE,
+                settings.withMinIsr(config, minIsr, Math.min(cap, config.getInt(minIsr))), List.of());
     }
 
     @Override

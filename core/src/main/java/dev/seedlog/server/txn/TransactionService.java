@@ -4,6 +4,7 @@ import dev.seedlog.base.HeapBudget;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
@@ -83,15 +84,15 @@ public final class TransactionService implements BrokerService {
         Map<String, String> configs = new LinkedHashMap<>();
         configs.put("cleanup.policy", "compact");
         configs.put("compression.type", "uncompressed");
-        configs.put("min.insync.replicas",
-                String.valueOf(config.getInt(BrokerConfigKeys.TRANSACTION_STATE_LOG_MIN_ISR)));
         configs.put("segment.bytes",
                 String.valueOf(config.getInt(BrokerConfigKeys.TRANSACTION_STATE_LOG_SEGMENT_BYTES)));
         configs.put("unclean.leader.election.enable", "false");
         // transaction.state.log.num.partitions, transaction.state.log.replication.factor, transaction.state.log.min.isr
         // and transaction.state.log.segment.bytes apply only when the topic is created.
+        ConfigKey minIsr = BrokerConfigKeys.TRANSACTION_STATE_LOG_MIN_ISR;
         NewTopicSettings settings = NewTopicSettings.of(config, BrokerConfigKeys.TRANSACTION_STATE_LOG_NUM_PARTITIONS,
-                BrokerConfigKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR, configs);
+                BrokerConfigKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR, configs)
+                .withMinIsr(config, minIsr, config.getInt(minIsr));
         // A producer can add a group's partition to a transaction before it looks for the group's coordinator.
         return new CoordinatorTopic(TOPIC, KEY_TYPE, settings, List.of(InternalTopics.CONSUMER_OFFSETS));
     }

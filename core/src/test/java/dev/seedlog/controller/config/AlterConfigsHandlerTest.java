@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.seedlog.controller.ControllerFixture;
+import dev.seedlog.metadata.ClusterMinIsr;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.wire.ErrorCode;
@@ -174,8 +175,10 @@ class AlterConfigsHandlerTest {
                 alter(of(ConfigResource.broker(0), op("min.insync.replicas", SET, "2"))));
         assertEquals(List.of(ErrorCode.NONE),
                 alter(of(ConfigResource.broker(0), op("min.insync.replicas", DELETE, null))));
-        assertEquals(List.of(ErrorCode.INVALID_CONFIG),
+        alter(of(ConfigResource.ALL_BROKERS, op("min.insync.replicas", SET, "3")));
+        assertEquals(List.of(ErrorCode.NONE),
                 alter(of(ConfigResource.ALL_BROKERS, op("min.insync.replicas", DELETE, null))));
+        assertEquals(new ClusterMinIsr(ClusterMinIsr.Origin.FILES, "1"), ClusterMinIsr.of(cluster.image().configs()));
     }
 
     private String value(String key) {

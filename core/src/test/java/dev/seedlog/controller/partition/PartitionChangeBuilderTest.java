@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.metadata.feature.MetadataVersion;
@@ -323,7 +324,7 @@ class PartitionChangeBuilderTest {
     }
 
     private PartitionChangeBuilder changer() {
-        return new PartitionChangeBuilder(partition, rules, live::contains, minIsr);
+        return new PartitionChangeBuilder(partition, rules, live::contains, MinIsr.of(minIsr));
     }
 
     private PartitionChangeRecord changed(PartitionChangeBuilder changer) {

@@ -9,6 +9,7 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.log.Batches;
 import dev.seedlog.machine.FakeClock;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
@@ -36,7 +37,7 @@ class BatchPreparationTest {
         var preparation = new BatchPreparation(new Codecs(CodecInstances.pureJava()), clock,
                 new ProduceMetrics(clock, new BrokerTopicMetrics(clock)), budget, true);
         UnsafeBuffer batch = Batches.at(0).records(records, 10_000);
-        preparation.begin("orders", new TopicSettings(GZIP, CompressionLevels.DEFAULT, 1),
+        preparation.begin("orders", new TopicSettings(GZIP, CompressionLevels.DEFAULT, MinIsr.UNSET),
                 new BufferSlice(batch, 0, batch.capacity()), (short) 9);
         return preparation.advance();
     }

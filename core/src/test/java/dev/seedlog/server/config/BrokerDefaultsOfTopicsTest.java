@@ -49,7 +49,7 @@ class BrokerDefaultsOfTopicsTest {
         SEEN.put("gzip", topics -> topics.settings("t").compressionLevels().gzip());
         SEEN.put("lz4", topics -> topics.settings("t").compressionLevels().lz4());
         SEEN.put("zstd", topics -> topics.settings("t").compressionLevels().zstd());
-        SEEN.put("replicas in sync", topics -> topics.settings("t").minInsyncReplicas());
+        SEEN.put("replicas in sync", topics -> topics.settings("t").minInsyncReplicas().forReplicas(1));
     }
 
     @ParameterizedTest

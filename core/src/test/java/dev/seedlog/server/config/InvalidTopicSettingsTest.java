@@ -80,7 +80,7 @@ class InvalidTopicSettingsTest {
         assertTrue(log().segmentMs() > 0);
         BrokerConfigSchema schema = new BrokerConfigSchema(node());
         assertEquals("2", schema.effectiveTopicValue(configs, "t", "min.insync.replicas"));
-        schema.effectiveTopicConfigs(configs, configs.of(TOPIC));
+        schema.effectiveTopicConfigs(configs, configs.of(TOPIC), 1);
     }
 
     private LogConfig log() {

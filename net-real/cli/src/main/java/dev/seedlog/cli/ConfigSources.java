@@ -72,9 +72,8 @@ record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
             entries.addAll(first.size(), fromEnvironment.unknownEntries(environment));
         }
         image.ifPresent(inside -> entries.addAll(inside.defaultsFor(entries, warnings::add)));
-        if (properties == null) {
-            entries.addAll(0, StandaloneDefaults.entriesFor(entries));
-        }
+        entries.addAll(0, properties == null ? StandaloneDefaults.entriesFor(entries)
+                : StandaloneDefaults.replicationFor(entries));
         warnings.addAll(PropertiesFile.warnings(first));
         if (!hasPlugin && !fromEnvironment.ignored().isEmpty()) {
             warnings.add("ignoring environment variables that match no configuration: "

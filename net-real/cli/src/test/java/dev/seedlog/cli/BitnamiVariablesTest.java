@@ -143,14 +143,13 @@ class BitnamiVariablesTest extends ImageFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"KAFKA_CFG_NUM_PARTITIONS=2, 1", "ALLOW_PLAINTEXT_LISTENER=yes, 1", "KAFKA_KRAFT_CLUSTER_ID=a, 1",
+    @CsvSource({"KAFKA_CFG_NUM_PARTITIONS=2, -1", "ALLOW_PLAINTEXT_LISTENER=yes, -1", "KAFKA_KRAFT_CLUSTER_ID=a, -1",
         "KAFKA_CFG_OFFSETS_TOPIC_REPLICATION_FACTOR=2, 2", "KAFKA_NUM_PARTITIONS=2, 3"})
-    void internalTopicsHaveOneReplicaInAnyCluster(String variable, int replicas) {
+    void internalTopicsSuitAClusterOfAnySize(String variable, int replicas) {
         Config config = configure("KAFKA_NODE_ID=2", "KAFKA_PROCESS_ROLES=broker",
                 "KAFKA_CONTROLLER_QUORUM_VOTERS=1@a:9093", variable).config();
 
         assertEquals(replicas, config.getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR));
-        assertEquals(replicas == 1, warnings.toString().contains("internal topics get one replica"));
     }
 
     @Test

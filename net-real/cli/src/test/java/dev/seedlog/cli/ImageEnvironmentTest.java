@@ -82,7 +82,7 @@ class ImageEnvironmentTest extends ImageFixture {
     @ParameterizedTest
     @CsvSource({"KAFKA_CONTROLLER_QUORUM_VOTERS=1@a:9093, 3", "KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9093, 3",
         "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS=localhost:9093, 3", "KAFKA_NUM_PARTITIONS=2, 1",
-        "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS=1@a:9093, 1"})
+        "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS=1@a:9093, -1"})
     void aSoleVoterHasTheReplicationFactorsOfTheOtherImage(String variable, int replicas) {
         Config config = configure(variable).config();
 

@@ -136,6 +136,18 @@ class StartCommandTest {
     }
 
     @Test
+    void theBundledFileHasOneReplicaOnlyWithoutAQuorum() {
+        String[] bundled = {"--config", "src/main/dist/conf/server.properties", "--dir", folder.toString()};
+        assertEquals(ExitStatus.OK, start(bundled), err.toString());
+        assertEquals(1, started.config().getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR));
+
+        environment.put("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@localhost:9093,2@b:9093,3@c:9093");
+        assertEquals(ExitStatus.OK, start(bundled), err.toString());
+        assertEquals(3, started.config().getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR));
+        assertTrue(started.config().entry(BrokerConfigKeys.DEFAULT_REPLICATION_FACTOR).isEmpty());
+    }
+
+    @Test
     void aNodeOfAClusterHasKafkasReplicationFactors() {
         environment.put("KAFKA_BROKER_ID", "2");
         environment.put("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@a:9093,2@localhost:9093,3@c:9093");

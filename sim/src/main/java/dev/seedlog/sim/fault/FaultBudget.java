@@ -7,6 +7,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.storage.DirectoryIds;
@@ -58,7 +59,7 @@ public final class FaultBudget {
     private final boolean isMixed;
     private final boolean flushedAcks;
     private final boolean awaitsAllLogEnds;
-    private final int defaultMinIsr;
+    private final MinIsr defaultMinIsr;
     /** For each broker, the number of its processes at its last fault. */
     private final Map<Integer, Integer> hit = new TreeMap<>();
     private final Map<Integer, Integer> lostRecords = new TreeMap<>();
@@ -81,7 +82,7 @@ public final class FaultBudget {
         this.isMixed = plan.topology().isMixed();
         this.flushedAcks = plan.settings().flushedAcks();
         this.awaitsAllLogEnds = plan.settings().awaitsAllLogEnds();
-        this.defaultMinIsr = Integer.parseInt(plan.topology().replication().getOrDefault(MIN_ISR, "1"));
+        this.defaultMinIsr = plan.topology().minIsr();
         metadata.whenNewer((before, after) -> unreported.removeIf(replica -> {
             PartitionImage partition = partition(after, replica.getValue());
             return partition == null || !partition.isInSyncOrEligible(replica.getKey());
@@ -265,7 +266,7 @@ public final class FaultBudget {
                 }
                 if (!isWithAnother(partition, List.of(server.id()))) {
                     return FaultExcuse.LOSS_OF_LAST_COPY;
-                } else if (minIsr(image, topic.name()) < 2) {
+                } else if (minIsr(image, topic.name()).forPartition(partition.assignment()) < 2) {
                     return FaultExcuse.LOSS_WITH_WEAK_SETTINGS;
                 }
             }
@@ -273,9 +274,9 @@ public final class FaultBudget {
         return null;
     }
 
-    private int minIsr(MetadataImage image, String topic) {
+    private MinIsr minIsr(MetadataImage image, String topic) {
         String value = image.configs().value(ConfigResource.topic(topic), MIN_ISR);
-        return value == null ? defaultMinIsr : Integer.parseInt(value.trim());
+        return value == null ? defaultMinIsr : MinIsr.of(Integer.parseInt(value.trim()));
     }
 
     /** Whether another replica has every record. One in a directory that is gone may still be in the ELR. */

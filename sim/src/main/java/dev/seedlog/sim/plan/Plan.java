@@ -142,7 +142,8 @@ public record Plan(
 
     /** The settings that decide what may be lost. */
     public String describeDurability() {
-        return MIN_ISR + " " + topology.replication().getOrDefault(MIN_ISR, "1") + ", " + RunSettings.FLUSHED_ACKS + " "
-                + settings.flushedAcks() + ", " + (settings.beyondBudget() ? "beyond" : "within") + " the fault budget";
+        return MIN_ISR + " " + topology.replication().getOrDefault(MIN_ISR, "unset") + ", " + RunSettings.FLUSHED_ACKS
+                + " " + settings.flushedAcks() + ", " + (settings.beyondBudget() ? "beyond" : "within")
+                + " the fault budget";
     }
 }

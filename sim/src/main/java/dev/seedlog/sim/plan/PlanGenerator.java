@@ -116,7 +116,9 @@ public final class PlanGenerator {
         if (focus.includes(Choice.FAULT_FREE, root.fork("fault free"))) {
             plan = plan.withFaults(List.of());
         }
-        return OperatorPlanGenerator.addMinIsrChanges(plan, root.fork("min ISR changes"));
+        plan = OperatorPlanGenerator.addMinIsrChanges(plan, root.fork("min ISR changes"));
+        return root.fork("unset replication").nextInt(2) == 0 ? plan.withTopology(plan.topology().withUnsetDefaults())
+                : plan;
     }
 
     private static Plan shortenTimeouts(Plan plan, RandomSource random) {

@@ -3,6 +3,7 @@ package dev.seedlog.sim.plan;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.node.NodeConfig;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.node.Topology;
 import dev.seedlog.node.Topology.Listener;
 import dev.seedlog.node.Topology.Member;
@@ -38,6 +39,8 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     private static final int MORE_FETCHERS_PERCENT = 15;
     private static final int UNCONTROLLED_SHUTDOWN_PERCENT = 10;
     private static final int AUTO_JOIN_PERCENT = 20;
+    private static final String DEFAULT_REPLICAS = "default.replication.factor";
+    private static final String MIN_ISR = "min.insync.replicas";
     private static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
 
     /** Nodes without racks, whose controllers keep their ports. */
@@ -93,7 +96,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         boolean wanted = focus.includes(Choice.REPLICATED, random);
         int replicas = Math.min(nodes.brokers().size(), focus.pick(Choice.REPLICAS, random));
         Map<String, String> settings = replicationFactors(replicas);
-        settings.put("min.insync.replicas", String.valueOf(1 + random.nextInt(2)));
+        settings.put(MIN_ISR, String.valueOf(1 + random.nextInt(2)));
         int lagMs = 1_000 * (2 + random.nextInt(20));
         settings.put("replica.lag.time.max.ms", String.valueOf(lagMs));
         settings.put("replica.fetch.backoff.ms", String.valueOf(100 + random.nextInt(1_000)));
@@ -122,11 +125,25 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
 
     static Map<String, String> replicationFactors(int replicas) {
         Map<String, String> settings = new TreeMap<>();
-        settings.put("default.replication.factor", String.valueOf(replicas));
+        settings.put(DEFAULT_REPLICAS, String.valueOf(replicas));
         settings.put("offsets.topic.replication.factor", String.valueOf(replicas));
         settings.put("transaction.state.log.replication.factor", String.valueOf(replicas));
         settings.put("transaction.state.log.min.isr", replicas > 2 ? "2" : "1");
         return settings;
+    }
+
+    /** This topology without the replication settings that have the same effect if they are unset. */
+    SimTopology withUnsetDefaults() {
+        boolean hasDefaultMinIsr = String.valueOf(MinIsr.UNSET.forReplicas(replicas)).equals(replication.get(MIN_ISR));
+        SimTopology unset = hasDefaultMinIsr ? withReplication(MIN_ISR, null) : this;
+        // With role-specific defaults, a check expects exact numbers even while brokers are being added or removed.
+        return roles == null ? unset.withReplication(DEFAULT_REPLICAS, null) : unset;
+    }
+
+    /** The {@code min.insync.replicas} of topics without their own value. */
+    public MinIsr minIsr() {
+        String value = replication.get(MIN_ISR);
+        return value == null ? MinIsr.UNSET : MinIsr.of(Integer.parseInt(value));
     }
 
     /** The replication of this topology on other nodes, as far as their brokers allow. They have no racks. */
@@ -215,6 +232,9 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         if (racks > 0) {
             settings.put("broker.rack", "rack-" + member.id() % racks);
             settings.put("replica.selector.class", NodeConfig.RACK_AWARE_SELECTOR);
+        }
+        if (replicas != nodes.defaultReplicationFactor()) {
+            settings.put(DEFAULT_REPLICAS, String.valueOf(replicas));
         }
         settings.putAll(replication);
         if (!member.isController()) {

@@ -28,7 +28,7 @@ public final class GeneratedFaults {
     public static boolean mayLoseRecordsWithinBudget(long seed) {
         Plan plan = PlanGenerator.generate(seed);
         return !plan.settings().beyondBudget() && !plan.topology().isMixed()
-                && Integer.parseInt(plan.topology().replication().getOrDefault("min.insync.replicas", "1")) > 1;
+                && plan.topology().minIsr().forReplicas(plan.topology().replicas()) > 1;
     }
 
     /** Whether a power failure is enough to lose such records. */

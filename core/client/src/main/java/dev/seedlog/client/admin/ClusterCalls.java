@@ -84,8 +84,8 @@ public final class ClusterCalls {
                 });
     }
 
-    /** A sentence for each of the active controller's budgets that is nearly full. A Kafka controller has none. */
-    public static AdminCall<List<String>> controllerBudgetWarnings() {
+    /** The active controller's warnings, such as a budget that is nearly full. A Kafka controller has none. */
+    public static AdminCall<List<String>> controllerWarnings() {
         ListPartitionReassignmentsRequest request =
                 ListPartitionReassignmentsRequest.builder().timeoutMs(PlacementCalls.TIMEOUT_MS).topics(List.of())
                         .unknownTaggedFields(Extension.fields(new BudgetWarningsWantedField())).build();

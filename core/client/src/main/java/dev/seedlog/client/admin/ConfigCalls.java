@@ -132,7 +132,8 @@ public final class ConfigCalls {
         return describe(resource, null, target);
     }
 
-    private static SimpleCall<List<Described>> describe(ConfigResource described, @Nullable List<String> names,
+    /** Like {@link #describe(ConfigResource, AdminCall.Target)}, for only these names unless they are null. */
+    public static SimpleCall<List<Described>> describe(ConfigResource described, @Nullable List<String> names,
             AdminCall.Target target) {
         DescribeConfigsResource resource = DescribeConfigsResource.builder().resourceType(described.type())
                 .resourceName(described.name()).configurationKeys(names).build();

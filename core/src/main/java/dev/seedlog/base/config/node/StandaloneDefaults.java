@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * The defaults for a node that starts without a configuration file: a combined broker and controller that is reachable
- * only from localhost, with a replication factor of 1 for internal topics.
+ * only from localhost, with a replication factor of 1 for internal topics. That factor also applies with a file, if no
+ * other node can join.
  */
 public final class StandaloneDefaults {
 
@@ -16,15 +17,16 @@ public final class StandaloneDefaults {
             + " KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093 (all controllers)";
 
     private static final String SOURCE = "built in, as there is no configuration file";
+    private static final String SINGLE_NODE_SOURCE = "built in, as no quorum is configured";
     private static final List<ConfigEntry> OF_NODE = List.of(
             entry("node.id", "1"),
             entry("process.roles", "broker,controller"),
             entry("listeners", "PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093"),
             entry("controller.listener.names", "CONTROLLER"));
     private static final List<ConfigEntry> OF_SINGLE_NODE = List.of(
-            entry("offsets.topic.replication.factor", "1"),
-            entry("transaction.state.log.replication.factor", "1"),
-            entry("transaction.state.log.min.isr", "1"));
+            new ConfigEntry("offsets.topic.replication.factor", "1", SINGLE_NODE_SOURCE),
+            new ConfigEntry("transaction.state.log.replication.factor", "1", SINGLE_NODE_SOURCE),
+            new ConfigEntry("transaction.state.log.min.isr", "1", SINGLE_NODE_SOURCE));
 
     private StandaloneDefaults() {
     }
@@ -35,8 +37,7 @@ public final class StandaloneDefaults {
     }
 
     /**
-     * The entries that suit those of other sources. A node that names its quorum or has a single role gets no
-     * replication factors, so that Kafka's defaults apply: other brokers may join even a sole voter.
+     * The entries that suit those of other sources.
      *
      * @param others the entries of all other sources
      */
@@ -46,15 +47,18 @@ public final class StandaloneDefaults {
         if (names.contains("broker.id")) {
             entries.removeIf(entry -> entry.name().equals("node.id"));
         }
-        if (others.stream().noneMatch(StandaloneDefaults::isOfCluster)) {
-            entries.addAll(OF_SINGLE_NODE);
-        }
+        entries.addAll(replicationFor(others));
         return entries;
     }
 
-    /** The entries that give internal topics one replica. */
-    public static List<ConfigEntry> ofSingleNode() {
-        return OF_SINGLE_NODE;
+    /**
+     * The entries that give a single node's internal topics one replica. A node that names its quorum or has a single
+     * role gets none, so that Kafka's defaults apply: other brokers may join even a sole voter.
+     *
+     * @param others the entries of all other sources
+     */
+    public static List<ConfigEntry> replicationFor(List<ConfigEntry> others) {
+        return others.stream().anyMatch(StandaloneDefaults::isOfCluster) ? List.of() : OF_SINGLE_NODE;
     }
 
     private static boolean isOfCluster(ConfigEntry entry) {

@@ -29,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -114,6 +115,8 @@ public final class ClusterStatus {
         addQuarantinedLogs(live, listsAll);
         ReplicaDiagnosis replicas = new ReplicaDiagnosis(live);
         List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata, replicas);
+        Optional<String> ofReplicas = TooFewReplicas.warning(session, metadata,
+                brokers.stream().filter(broker -> live.containsKey(broker.id())).toList(), maxWait, listsAll);
         // The requests to the controller are last: without an active one, they block their connection.
         Pending<QuorumCalls.Quorum> quorum = describeQuorum();
         Object leader = addQuorum(quorum);
@@ -127,17 +130,17 @@ public final class ClusterStatus {
         if (hasController) {
             addBalancer();
         }
-        addWarnings(live, hasController);
+        addWarnings(live, hasController, ofReplicas);
     }
 
     /** A warning does not make the cluster unhealthy. */
-    private void addWarnings(Map<Integer, BrokerStatus> brokers, boolean hasController) {
-        List<String> warnings = new ArrayList<>();
+    private void addWarnings(Map<Integer, BrokerStatus> brokers, boolean hasController, Optional<String> ofReplicas) {
+        List<String> warnings = new ArrayList<>(ofReplicas.stream().toList());
         brokers.forEach(
                 (id, status) -> status.warnings().forEach(text -> warnings.add("Broker " + id + ": " + text)));
         if (hasController) {
             Pending<List<String>> ofController =
-                    session.start("read the controller's budgets", ClusterCalls.controllerBudgetWarnings(), maxWait);
+                    session.start("read the controller's warnings", ClusterCalls.controllerWarnings(), maxWait);
             if (ofController.error() == ErrorCode.NONE) {
                 ofController.get().forEach(text -> warnings.add("Active controller: " + text));
             }

@@ -3,8 +3,8 @@ package dev.seedlog.cli.image;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.SslConfigKeys;
-import dev.seedlog.base.config.node.StandaloneDefaults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -121,7 +121,7 @@ public final class ImageEnvironment {
             new BitnamiUsers(container, settings).addDefaults();
         }
         if (isBitnami && mountedConfig().isEmpty()) {
-            addBitnamisReplicas(settings, warn);
+            addBitnamisReplicas(settings);
         }
         if (Files.exists(container.path(INIT_SCRIPTS))) {
             warn.accept("the scripts in " + INIT_SCRIPTS + " are not run; run them from another container");
@@ -131,18 +131,12 @@ public final class ImageEnvironment {
 
     /**
      * Bitnami's image applies variables to a file with one replica for internal topics, and its set-ups with fewer than
-     * three brokers rely on that. {@code apache/kafka} drops its file if a variable is set.
+     * three brokers rely on that. The default replication factor also suits those set-ups, and protects larger ones.
      */
-    private static void addBitnamisReplicas(ImageSettings settings, Consumer<String> warn) {
-        if (ClusterVariables.hasOtherNodes(settings)
-                && !settings.list(BrokerConfigKeys.PROCESS_ROLES).equals(List.of("controller"))
-                && !settings.isSet(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR)) {
-            warn.accept("internal topics get one replica, as in Bitnami's image; with three brokers, set"
-                    + " KAFKA_CFG_OFFSETS_TOPIC_REPLICATION_FACTOR=3,"
-                    + " KAFKA_CFG_TRANSACTION_STATE_LOG_REPLICATION_FACTOR=3"
-                    + " and KAFKA_CFG_TRANSACTION_STATE_LOG_MIN_ISR=2");
+    private static void addBitnamisReplicas(ImageSettings settings) {
+        for (ConfigKey key : List.of(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR,
+                BrokerConfigKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR)) {
+            settings.addDefault(new ConfigEntry(key.name(), "-1", "the default for Bitnami's variables"));
         }
-        StandaloneDefaults.ofSingleNode().forEach(entry -> settings
-                .addDefault(new ConfigEntry(entry.name(), entry.value(), "the default of Bitnami's image")));
     }
 }

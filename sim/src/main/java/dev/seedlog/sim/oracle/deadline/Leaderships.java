@@ -11,10 +11,12 @@ import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.env.event.QuorumEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.Subject;
+import dev.seedlog.metadata.ClusterMinIsr;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.quorum.storage.QuorumObserver;
@@ -199,16 +201,18 @@ final class Leaderships implements QuorumObserver {
 
     private boolean hasMinIsr(Leadership leader) {
         ConfigsImage configs = leader.server().metadata().configs();
-        long min = Stream.of(ConfigResource.topic(leader.partition().topic()),
-                ConfigResource.broker(leader.server().id()), ConfigResource.ALL_BROKERS)
-                .flatMap(resource -> Stream.ofNullable(configs.value(resource, MIN_ISR)))
-                .map(text -> Long.parseLong(text.trim())).findFirst()
-                .orElseGet(() -> leader.setting(BrokerConfigKeys.MIN_INSYNC_REPLICAS));
+        ClusterMinIsr ofCluster = ClusterMinIsr.of(configs);
+        MinIsr setting = Stream.of(configs.value(ConfigResource.topic(leader.partition().topic()), MIN_ISR),
+                configs.value(ConfigResource.broker(leader.server().id()), MIN_ISR),
+                ofCluster.isUnset() ? null : ofCluster.value(), leader.server().setting(MIN_ISR, ""))
+                .filter(text -> text != null && !text.isEmpty())
+                .map(text -> MinIsr.of(Integer.parseInt(text.trim()))).findFirst().orElse(MinIsr.UNSET);
         PartitionImage partition = requireNonNull(committed(leader.partition()));
         PartitionImage applied = requireNonNull(applied(leader.server(), leader.partition()));
         // A leader also learns ISRs from AlterPartition responses, so it may use any ISR between these two.
         return partition.partitionEpoch() - applied.partitionEpoch() <= 1 && Stream.of(partition, applied)
-                .allMatch(each -> each.isr().size() >= Math.min(min, each.replicas().size()));
+                .allMatch(each -> each.isr().size() >= Math.min(setting.forPartition(each.assignment()),
+                        each.replicas().size()));
     }
 
     private @Nullable Leadership leadership(ServerNode server, TopicPartition partition, int epoch) {

@@ -8,6 +8,7 @@ import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.MinIsr;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReassignmentReason;
 import dev.seedlog.metadata.RecordApplier;
@@ -140,7 +141,7 @@ public final class BalancerWatch implements MetadataReplay.Observer {
                             && partition.isr().contains(partition.replicas().get(0))
                             && !inMaintenance.containsAll(partition.isr()));
             // In the last step of a reassignment, a replica that is being removed must not lead.
-            boolean isCompleting = partition.assignment().isReadyToComplete(partition.isr(), 1);
+            boolean isCompleting = partition.assignment().isReadyToComplete(partition.isr(), MinIsr.of(1));
             if (inMaintenance.contains(partition.leader()) && partition.isr().stream()
                     .filter(id -> !isCompleting || !partition.assignment().removing().containsInt(id))
                     .anyMatch(id -> !inMaintenance.contains(id) && canLead(image.cluster().broker(id), partition))

@@ -47,6 +47,7 @@ class StatusCommandTest {
             cluster.createTopic(TopicSpec.named("lax").replicas(kept, lost.id()).minInsyncReplicas(1));
             CommandRun.of(cluster, "group seek billing -t lone -t lax --to start --execute").succeeds();
             assertHas(CommandRun.of(cluster, "status").succeeds(), "HEALTH healthy", "PARTITIONS 4",
+                    ".*These topics have fewer than the default of 2 replicas: __consumer_offsets, lone\\. .*",
                     kept + " \\S+ - up 3 3 0 B Seedlog", "\\d+ \\S+ leader \\d+ 0 Seedlog");
 
             lost.stop();

@@ -311,7 +311,7 @@ class StoredStateBudgetsTest extends SingleNodeTest {
         createTopic("t", 1);
         setForAllBrokers("seedlog.metadata.max.bytes", 64);
         assertEquals(POLICY_VIOLATION, create("more", 1));
-        assertTrue(cluster.call(ClusterCalls.controllerBudgetWarnings()).value().toString().contains("topic-bytes"));
+        assertTrue(cluster.call(ClusterCalls.controllerWarnings()).value().toString().contains("topic-bytes"));
         setForAllBrokers("seedlog.metadata.max.bytes", 1_000_000);
         assertEquals(NONE, create("more", 1));
     }
