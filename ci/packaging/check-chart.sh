@@ -60,6 +60,20 @@ default_installation() {
         and .containers[0].readinessProbe.httpGet.path == "/readyz"'
     expect networkpolicy/plain '.spec | [.ingress[] | select(any(.ports[]; .port == 9093 or .port == 9094)) | .from]
         == [[{podSelector}], [{podSelector} | .podSelector.matchLabels["app.kubernetes.io/name"] = "seedlog-hook"]]'
+    expect networkpolicy/plain '[.spec.ingress[] | select([.ports[].port] == [9092]) | .from] == [[{podSelector: {}}]]'
+}
+
+# A release whose unauthenticated client port is open to all namespaces is not restricted silently.
+open_client_port() {
+    local rule
+    rule=$(kubectl get networkpolicy/plain -o json | jq '.spec.ingress | map([.ports[].port] == [9092]) | index(true)')
+    kubectl patch networkpolicy/plain --field-manager helm --type json \
+        -p "[{\"op\": \"remove\", \"path\": \"/spec/ingress/$rule/from\"}]"
+    rejected 'set networkPolicy.clientsFrom' helm upgrade plain $CHART --no-hooks
+    helm upgrade plain $CHART --no-hooks --dry-run=server --set-json 'networkPolicy.clientsFrom=[{"podSelector": {}}]' \
+        >/dev/null
+    helm uninstall plain
+    helm install plain $CHART >/dev/null
 }
 
 upgrades() {
@@ -254,6 +268,6 @@ if [[ ${1:-} != --isolated ]]; then
 fi
 kubernetes_start "$logs"
 work=$(mktemp -d -p "$PWD")
-run_steps invalid_values define_monitoring_resources default_installation upgrades guide_installation create_secrets \
-    mount_plugin secure_installation clients upgrade_with_data
+run_steps invalid_values define_monitoring_resources default_installation open_client_port upgrades \
+    guide_installation create_secrets mount_plugin secure_installation clients upgrade_with_data
 echo "ok: the chart installs and upgrades, and its pods serve internal and external clients"

@@ -45,3 +45,19 @@ printf 'process.roles=broker,controller\nnode.id=1\nlisteners=PLAINTEXT://:9092,
 echo "controller.listener.names=CONTROLLER" >>"$work/server.properties"
 expect 2 "of log.dirs does not exist" start --config "$work/server.properties"
 [[ ! -e $work/missing && ! -e $work/data ]] || fail "a start that failed left a data directory"
+
+# JMX without authentication binds loopback, unless the user names a host. This JDK only prints its arguments.
+mkdir -p "$work/echo-jdk/bin"
+printf '#!/bin/sh\necho "$@"\n' >"$work/echo-jdk/bin/java"
+chmod +x "$work/echo-jdk/bin/java"
+echo 'JAVA_VERSION="25"' >"$work/echo-jdk/release"
+jmx_binds_loopback() {
+    env JAVA_HOME="$work/echo-jdk" SEEDLOG_CDS=off JMX_PORT=9999 "$@" "$work/link" start >"$work/out" ||
+        fail "the launcher failed with $*"
+    grep -qF jmxremote.host=127.0.0.1 "$work/out"
+}
+jmx_binds_loopback || fail "JMX_PORT alone is open to the network"
+for option in KAFKA_OPTS=-Djava.rmi.server.hostname=localhost KAFKA_JMX_OPTS=-Dcom.sun.management.jmxremote.ssl=true; do
+    if jmx_binds_loopback "$option"; then fail "JMX binds loopback despite $option"; fi
+done
+echo "ok: JMX without authentication binds loopback"

@@ -115,8 +115,10 @@ serviceAccount:
 networkPolicy:
   # Allows only this release's pods to connect to the controller port (9093) and the inter-broker port (9094).
   enabled: true
-  # The NetworkPolicy peers that may connect to ports 9092 and 9404, respectively. An empty list allows all peers.
+  # The NetworkPolicy peers that may connect to port 9092. An empty list allows all peers if clients must authenticate,
+  # and otherwise only the pods in this namespace.
   clientsFrom: []
+  # The peers that may connect to port 9404. An empty list allows all peers.
   metricsFrom: []
 
 # Resources for the Prometheus Operator, which must be installed.

@@ -74,3 +74,24 @@ voters={{ .Values.voters }},clusterId={{ include "seedlog.clusterId" . }}
   {{- end }}
 {{- end }}
 {{- end }}
+
+{{/* Not empty if every client on port 9092 must authenticate. */}}
+{{- define "seedlog.authenticatesClients" -}}
+{{- if or .Values.sasl.mechanisms (and .Values.tls.secretName (eq .Values.tls.clientAuth "required")) }}true{{ end }}
+{{- end }}
+
+{{/* Rejects an upgrade that would restrict port 9092 to the namespace without the user's decision. */}}
+{{- define "seedlog.checkClientsKeepAccess" -}}
+{{- $policy := lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace .Release.Name }}
+{{- $isOpen := and .Release.IsUpgrade (not $policy) (lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name) }}
+{{- range $rule := dig "spec" "ingress" list $policy }}
+  {{- range $rule.ports }}
+    {{- if and (eq (int .port) 9092) (not $rule.from) }}{{ $isOpen = true }}{{ end }}
+  {{- end }}
+{{- end }}
+{{- if $isOpen }}
+  {{- $problem := "this upgrade would cut off unauthenticated clients outside the namespace" }}
+  {{- $choices := "[{podSelector: {}}] for this namespace, or [{namespaceSelector: {}}] for all pods" }}
+  {{- fail (print $problem "; set networkPolicy.clientsFrom, for example to " $choices) }}
+{{- end }}
+{{- end }}

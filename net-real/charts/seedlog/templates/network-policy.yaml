@@ -22,8 +22,11 @@ spec:
             matchLabels: {{- include "seedlog.hookLabels" . | nindent 14 }}
     {{- end }}
     - ports: [{port: 9092}]
-      {{- with .Values.networkPolicy.clientsFrom }}
-      from: {{ toJson . }}
+      {{- if .Values.networkPolicy.clientsFrom }}
+      from: {{ toJson .Values.networkPolicy.clientsFrom }}
+      {{- else if not (include "seedlog.authenticatesClients" .) }}
+      {{- include "seedlog.checkClientsKeepAccess" . }}
+      from: [{podSelector: {}}]
       {{- end }}
     - ports: [{port: 9404}]
       {{- with .Values.networkPolicy.metricsFrom }}

@@ -48,13 +48,15 @@ final class ClusterSecurity {
         CertificateAuthority authority = CertificateAuthority.at(directory.resolve("authority.p12"), secret());
         CertificateAuthority.Issued node = authority.issue("node", "CN=node", "-ext",
                 "san=dns:localhost,ip:127.0.0.1");
-        Files.writeString(directory.resolve("node.pem"), node.keyAsPem() + node.certificatesAsPem());
+        Files.writeString(Platform.createPrivate(directory.resolve("node.pem")),
+                node.keyAsPem() + node.certificatesAsPem());
         Files.writeString(trusted(), authority.certificate());
         String admin = secret();
         String user = secret();
         PropertiesFile.write(clientProperties("admin"), client("admin", admin));
         PropertiesFile.write(clientProperties("alice"), client("alice", user));
-        Files.write(settings(), server("user_admin=\"" + admin + "\" user_alice=\"" + user + "\";"));
+        Files.write(Platform.createPrivate(settings()),
+                server("user_admin=\"" + admin + "\" user_alice=\"" + user + "\";"));
     }
 
     private List<String> server(String users) {

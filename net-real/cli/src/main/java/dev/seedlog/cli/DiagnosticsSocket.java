@@ -1,5 +1,6 @@
 package dev.seedlog.cli;
 
+import dev.seedlog.base.config.node.NodeConfig;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -18,6 +19,7 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -31,12 +33,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A Unix domain socket through which {@code seedlog debug bundle} reads a running node's {@link NodeDiagnostics}.
  * The socket is in a directory that only the node's operating system user can enter. The node never reads from a
- * connection: it writes a ZIP stream and disconnects.
+ * connection: it writes a ZIP stream and disconnects. A {@link NodeCard} says which cluster the node belongs to.
  */
 public final class DiagnosticsSocket implements AutoCloseable {
-
-    /** The first file of the stream. It is empty if the node does not know its cluster id yet. */
-    public static final String CLUSTER_ID_FILE = "cluster-id.txt";
 
     private static final Logger LOG = LoggerFactory.getLogger(DiagnosticsSocket.class);
     /** A container with a read-only root can still write here, and a failed disk does not affect it. */
@@ -52,12 +51,19 @@ public final class DiagnosticsSocket implements AutoCloseable {
     private @Nullable Path path;
     private boolean isClosed;
 
-    /** Starts listening in the background, so that startup is not delayed. A failure is only logged. */
-    DiagnosticsSocket(int nodeId, NodeDiagnostics diagnostics) {
+    /**
+     * Starts listening in the background, so that startup is not delayed. A failure is only logged.
+     *
+     * @param clusterId completes when the node knows its cluster id
+     */
+    DiagnosticsSocket(NodeConfig config, CompletableFuture<String> clusterId, NodeDiagnostics diagnostics) {
         this.diagnostics = diagnostics;
         inBackground(() -> {
             try {
-                acceptAll(bind(nodeId));
+                ServerSocketChannel server = bind(config.nodeId());
+                publish(NodeCard.of(config, ""));
+                clusterId.thenAcceptAsync(id -> publish(NodeCard.of(config, id)), DiagnosticsSocket::inBackground);
+                acceptAll(server);
             } catch (ClosedChannelException e) {
                 LOG.debug("Closed the diagnostics socket");
             } catch (IOException e) {
@@ -75,6 +81,7 @@ public final class DiagnosticsSocket implements AutoCloseable {
                 if (name.matches() && ProcessHandle.of(Long.parseLong(name.group(2))).isPresent()) {
                     found.put(name.group(1), socket);
                 } else if (name.matches()) {
+                    Files.deleteIfExists(NodeCard.fileOf(socket));
                     Files.deleteIfExists(socket);
                 }
             }
@@ -112,6 +119,16 @@ public final class DiagnosticsSocket implements AutoCloseable {
         findAll();
         listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         return listener.bind(UnixDomainSocketAddress.of(path));
+    }
+
+    private synchronized void publish(NodeCard card) {
+        try {
+            if (!isClosed && path != null) {
+                card.write(path);
+            }
+        } catch (IOException e) {
+            LOG.info("Debug bundles may not find this node: {}", e.toString());
+        }
     }
 
     private void acceptAll(ServerSocketChannel server) throws IOException {
@@ -154,6 +171,7 @@ public final class DiagnosticsSocket implements AutoCloseable {
         try {
             if (listener != null && path != null) {
                 listener.close();
+                Files.deleteIfExists(NodeCard.fileOf(path));
                 Files.deleteIfExists(path);
             }
         } catch (IOException e) {

@@ -57,7 +57,7 @@ final class NodeDiagnostics {
     }
 
     void writeTo(ZipOutputStream zip) throws IOException {
-        add(zip, DiagnosticsSocket.CLUSTER_ID_FILE, clusterId.get());
+        add(zip, "cluster-id.txt", clusterId.get());
         add(zip, "process.txt", process());
         add(zip, "config.txt", staticConfig());
         add(zip, "log.txt", RecentLines.ALL.text());

@@ -2,6 +2,7 @@ package dev.seedlog.cli;
 
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.PropertiesParser;
+import dev.seedlog.real.disk.Platform;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,8 +37,12 @@ public final class PropertiesFile {
                 file.toString());
     }
 
-    /** Writes lines of the form {@code key=value}, with escapes for all characters outside of ASCII. */
+    /**
+     * Writes lines of the form {@code key=value}, with escapes for all characters outside of ASCII. Any setting can be
+     * a secret, so only the owner can read the file.
+     */
     static void write(Path file, List<String> lines) throws IOException {
+        Platform.createPrivate(file);
         Files.write(file, lines.stream().map(line -> NOT_ASCII.matcher(line)
                 .replaceAll(found -> Matcher.quoteReplacement(escaped(found.group())))).toList());
     }

@@ -17,7 +17,6 @@ import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -68,18 +67,18 @@ final class RealNodeRunner implements NodeRunner {
             LOG.warn(flaw);
         }
         Ending ending = new Ending(stopWhenReady);
-        AtomicReference<String> clusterId = new AtomicReference<>("");
+        CompletableFuture<String> clusterId = new CompletableFuture<>();
         QuorumObserver observer = new QuorumObserver() {
             @Override
             public void identified(String id) {
-                clusterId.set(id);
+                clusterId.complete(id);
             }
         };
         RealNode node = RealNode.start(options, new BrokerProgram(config, NativeCodecs.load(config), observer), ending);
         ending.node(node);
-        try (MonitorServer monitor = NodeMonitor.start(config.config(), node);
-                DiagnosticsSocket diagnostics = new DiagnosticsSocket(config.nodeId(),
-                        new NodeDiagnostics(config, clusterId::get, NodeMonitor.monitored(node)))) {
+        try (MonitorServer monitor = NodeMonitor.start(config.config(), config.listeners(), node);
+                DiagnosticsSocket diagnostics = new DiagnosticsSocket(config, clusterId,
+                        new NodeDiagnostics(config, () -> clusterId.getNow(""), NodeMonitor.monitored(node)))) {
             if (monitor != null) {
                 LOG.info("Metrics at port {}: /metrics, /healthz, /readyz", monitor.port());
             }

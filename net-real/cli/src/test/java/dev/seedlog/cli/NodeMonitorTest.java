@@ -1,5 +1,6 @@
 package dev.seedlog.cli;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
+import dev.seedlog.base.config.ListenerConfig;
+import dev.seedlog.base.config.SecurityProtocol;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
@@ -28,10 +31,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeMonitorTest {
 
@@ -60,12 +67,32 @@ class NodeMonitorTest {
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the loopback address 127.0.0.2")
     void thereIsAServerIfAPortIsSet() throws IOException {
-        assertNull(NodeMonitor.start(config(), node));
+        assertNull(NodeMonitor.start(config(), List.of(), node));
         try (MonitorServer server = NodeMonitor.start(
-                config("seedlog.metrics.port", "0", "seedlog.metrics.host", "127.0.0.1"), node)) {
+                config("seedlog.metrics.port", "0", "seedlog.metrics.host", "127.0.0.1"), List.of(), node)) {
             new Socket(InetAddress.getByName("127.0.0.1"), server.port()).close();
             assertThrows(ConnectException.class,
                     () -> new Socket(InetAddress.getByName("127.0.0.2"), server.port()).close());
+        }
+    }
+
+    @ParameterizedTest
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the loopback address 127.0.0.2")
+    @CsvSource({"127.0.0.1, , false", "'', , true", "127.0.0.1, '', true"})
+    void aNodeOnLoopbackShowsItsMetricsOnlyThere(String listenerHost, String metricsHost, boolean isOpen)
+            throws IOException {
+        Config config = metricsHost == null ? config("seedlog.metrics.port", "0")
+                : config("seedlog.metrics.port", "0", "seedlog.metrics.host", metricsHost);
+        List<ListenerConfig> listeners = Stream.of("127.0.0.1", listenerHost).map(
+                host -> new ListenerConfig("A", new HostPort(host, 0), null, SecurityProtocol.PLAINTEXT, false))
+                .toList();
+        try (MonitorServer server = NodeMonitor.start(config, listeners, node)) {
+            Executable connect = () -> new Socket(InetAddress.getByName("127.0.0.2"), server.port()).close();
+            if (isOpen) {
+                assertDoesNotThrow(connect);
+            } else {
+                assertThrows(ConnectException.class, connect);
+            }
         }
     }
 

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,15 +138,27 @@ class StartCommandTest {
     }
 
     @Test
-    void theBundledFileHasOneReplicaOnlyWithoutAQuorum() {
+    void theBundledFileIsLocalAndHasOneReplicaOnlyWithoutAQuorum() {
         String[] bundled = {"--config", "src/main/dist/conf/server.properties", "--dir", folder.toString()};
         assertEquals(ExitStatus.OK, start(bundled), err.toString());
         assertEquals(1, started.config().getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR));
+        assertTrue(started.listeners().stream().allMatch(listener -> listener.bind().host().equals("localhost")));
 
         environment.put("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@localhost:9093,2@b:9093,3@c:9093");
         assertEquals(ExitStatus.OK, start(bundled), err.toString());
         assertEquals(3, started.config().getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR));
         assertTrue(started.config().entry(BrokerConfigKeys.DEFAULT_REPLICATION_FACTOR).isEmpty());
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
+    void aWrittenConfigurationIsPrivate() throws IOException {
+        Path file = Files.writeString(folder.resolve("written.properties"), "");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+
+        PropertiesFile.write(file, List.of("ssl.key.password=secret"));
+
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     }
 
     @Test

@@ -93,6 +93,20 @@ public final class Platform {
         }
     }
 
+    /**
+     * Replaces a file with an empty one that only its owner can read, before a secret is written to it. Restricting an
+     * existing file would not lock out a user who has already opened it.
+     */
+    public static Path createPrivate(Path file) throws IOException {
+        Files.deleteIfExists(file);
+        if (!IS_WINDOWS) {
+            return Files.createFile(file,
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        restrictToOwner(Files.createFile(file));
+        return file;
+    }
+
     /** The path with {@code /} as the separator, which every system accepts and which needs no escaping in settings. */
     public static String withSlashes(Path path) {
         return path.toString().replace(File.separatorChar, '/');

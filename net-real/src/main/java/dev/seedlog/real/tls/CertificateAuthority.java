@@ -1,5 +1,6 @@
 package dev.seedlog.real.tls;
 
+import dev.seedlog.real.disk.Platform;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -138,7 +139,7 @@ public final class CertificateAuthority {
 
         /** Writes both to a PKCS12 file. */
         public void writeTo(Path file, String password) throws IOException {
-            try (OutputStream out = Files.newOutputStream(file)) {
+            try (OutputStream out = Files.newOutputStream(Platform.createPrivate(file))) {
                 KeyStore store = KeyStore.getInstance(STORE_TYPE);
                 store.load(null, null);
                 store.setKeyEntry("key", key, password.toCharArray(), chain.toArray(Certificate[]::new));

@@ -6,6 +6,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.node.ProcessRole;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.node.Topology;
+import dev.seedlog.real.disk.Platform;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -169,7 +170,7 @@ public final class ProcessNode implements ClusterNode {
         properties.putAll(settings());
         try {
             Path file = Files.createDirectories(directory).resolve("server.properties");
-            try (OutputStream out = Files.newOutputStream(file)) {
+            try (OutputStream out = Files.newOutputStream(Platform.createPrivate(file))) {
                 properties.store(out, null);
             }
             process = output.start(heading, concat(command, List.of(file.toString())));

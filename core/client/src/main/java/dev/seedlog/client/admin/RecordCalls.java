@@ -33,6 +33,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Admin calls that operate on a partition's records. */
 public final class RecordCalls {
@@ -160,18 +161,27 @@ public final class RecordCalls {
 
     /** Fetches one batch at an offset, and drops it. The call is repeated while the leader responds without records. */
     public static AdminCall<Void> awaitBatch(TopicPartition partition, long offset) {
+        return fetch(partition, offset, 1, records -> AdminCall.Response.failed(ErrorCode.NONE.code(), null));
+    }
+
+    /** Fetches uncommitted records for {@code reader}. The call is repeated while the leader responds without any. */
+    static <T> AdminCall<T> fetch(TopicPartition partition, long offset, int maxBytes,
+            Function<Payload, AdminCall.Response<T>> reader) {
         FetchTopic topic = FetchTopic.builder().topic(partition.topic()).partitions(List.of(FetchPartition.builder()
-                .partition(partition.partition()).fetchOffset(offset).partitionMaxBytes(1).build())).build();
-        return new SimpleCall<Void>(Api.FETCH, new AdminCall.LeaderOf(partition),
+                .partition(partition.partition()).fetchOffset(offset).partitionMaxBytes(maxBytes).build())).build();
+        return new SimpleCall<T>(Api.FETCH, new AdminCall.LeaderOf(partition),
                 version -> FetchRequest.builder().replicaId(ANY_CONSUMER).maxWaitMs(FETCH_WAIT_MS).minBytes(1)
-                        .maxBytes(1).topics(List.of(topic)).build(),
+                        .maxBytes(maxBytes).topics(List.of(topic)).build(),
                 (body, version) -> {
                     for (var about : FetchResponse.read(body, version).responses()) {
                         for (var result : about.partitions()) {
                             Payload records = result.records();
-                            boolean isLate = result.errorCode() == 0 && (records == null || records.sizeBytes() == 0);
-                            return AdminCall.Response
-                                    .failed(isLate ? ErrorCode.REQUEST_TIMED_OUT.code() : result.errorCode(), null);
+                            if (result.errorCode() != 0) {
+                                return AdminCall.Response.failed(result.errorCode(), null);
+                            }
+                            return records == null || records.sizeBytes() == 0
+                                    ? AdminCall.Response.failed(ErrorCode.REQUEST_TIMED_OUT.code(), null)
+                                    : reader.apply(records);
                         }
                     }
                     throw nothing("Fetch", partition);

@@ -54,6 +54,15 @@ public final class ConnectionOptions {
     }
 
     /**
+     * The addresses to which a session would connect first.
+     *
+     * @throws CommandFailure if the options are invalid
+     */
+    public List<HostPort> bootstrapServers(Map<String, String> environment) {
+        return resolve(environment).bootstrap();
+    }
+
+    /**
      * Combines the options, the client's properties and the environment.
      *
      * @throws CommandFailure if they are invalid

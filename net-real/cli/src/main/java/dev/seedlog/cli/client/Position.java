@@ -90,6 +90,11 @@ public final class Position {
         return new Position(Kind.TIME, timestampMs);
     }
 
+    /** Whether the position counts from the end of the log, which an open transaction holds back. */
+    public boolean isRelativeToEnd() {
+        return kind == Kind.BEFORE_END;
+    }
+
     /**
      * Asks the leaders for the offsets. A time stands for the first record that is not older, or else for the end.
      *
@@ -116,7 +121,8 @@ public final class Position {
         return resolved;
     }
 
-    private static SortedMap<TopicPartition, Long> offsets(ClientSession session, List<TopicPartition> partitions,
+    /** Asks the leaders for {@link RecordCalls#offset(TopicPartition, long, boolean) an offset} of each partition. */
+    public static SortedMap<TopicPartition, Long> offsets(ClientSession session, List<TopicPartition> partitions,
             long timestampMs, boolean readCommitted) {
         SortedMap<TopicPartition, Pending<Long>> calls = new TreeMap<>();
         partitions.forEach(partition -> calls.put(partition, session.start("get the offsets of " + partition,

@@ -81,6 +81,17 @@ public final class ProcessTerminal implements Terminal {
     }
 
     @Override
+    public boolean canAsk() {
+        Console console = System.console();
+        return console != null && console.isTerminal();
+    }
+
+    @Override
+    public @Nullable String ask(String prompt) {
+        return System.console().readLine("%s", prompt);
+    }
+
+    @Override
     public void begin(Runnable interrupt) {
         // The command reports each failure itself, in one sentence.
         LogOutput.offByDefault();

@@ -39,6 +39,16 @@ public interface Terminal {
         return null;
     }
 
+    /** Whether standard input and output are a terminal, so that the user can be asked. */
+    boolean canAsk();
+
+    /**
+     * Asks the user for a line. Requires {@link #canAsk}.
+     *
+     * @return null at the end of the input
+     */
+    @Nullable String ask(String prompt);
+
     /**
      * Called when a command starts.
      *

@@ -1,5 +1,6 @@
 package dev.seedlog.cli.debug;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.ConnectionOptions;
 import dev.seedlog.cli.client.ObjectDescription;
@@ -17,6 +18,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,8 +27,9 @@ import picocli.CommandLine.Option;
 
 /** Writes the state of a cluster, and of the nodes on this host, to an archive. */
 @Command(name = "bundle", description = {"Writes a ZIP archive from which a maintainer can diagnose a cluster.",
-    "The archive has versions, configurations, status, replica states, quorum state and metrics. For each node that"
-            + " runs on this host as the same user, it also has recent log lines, a thread dump and disk usage.",
+    "The archive has versions, configurations, status, replica states, quorum state and metrics. For each of the"
+            + " cluster's nodes that runs on this host as the same user, it also has recent log lines, a thread dump"
+            + " and disk usage.",
     "The archive contains no passwords, keys or records, but does contain host, topic, group and user names."
             + " summary.txt lists anything that could not be collected."},
         footer = {"", "Exit status: 0 written, even if incomplete, 2 usage, 5 cannot write, 130 interrupted."})
@@ -72,10 +76,13 @@ final class DebugBundle extends TerminalCommand {
     private void write(OutputStream out) {
         try (BundleArchive archive = new BundleArchive(out, this::warn)) {
             StringBuilder clusterId = new StringBuilder();
-            archive.collect("the cluster's state", () -> withSession(connection,
-                    session -> new ClusterFiles(session, archive, clusterId::append).addAll()));
+            List<HostPort> bootstrap = new ArrayList<>();
+            archive.collect("the cluster's state", () -> {
+                bootstrap.addAll(connection.bootstrapServers(terminal().environment()));
+                withSession(connection, session -> new ClusterFiles(session, archive, clusterId::append).addAll());
+            });
             // This comes last, so that the logs also cover the failures that occurred above.
-            LocalNodes.addTo(archive, clusterId.toString());
+            LocalNodes.addTo(archive, clusterId.toString(), bootstrap);
         } catch (UncheckedIOException e) {
             throw CommandFailure.failed("cannot write the archive: " + e.getMessage());
         }

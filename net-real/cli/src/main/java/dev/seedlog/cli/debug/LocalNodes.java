@@ -1,17 +1,21 @@
 package dev.seedlog.cli.debug;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.HostPort;
 import dev.seedlog.cli.DiagnosticsSocket;
+import dev.seedlog.cli.NodeCard;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,28 +33,35 @@ final class LocalNodes {
     }
 
     /**
-     * Adds the nodes, except for those that are known to belong to another cluster.
+     * Adds the nodes of one cluster, and contacts no other node.
      *
      * @param clusterId the id of the bundle's cluster, or an empty string if the cluster did not respond
+     * @param bootstrap the addresses by which the user has named the cluster
      */
-    static void addTo(BundleArchive archive, String clusterId) {
+    static void addTo(BundleArchive archive, String clusterId, List<HostPort> bootstrap) {
         archive.collect(SUBJECT, () -> {
             Map<String, Path> sockets = DiagnosticsSocket.findAll();
-            if (sockets.isEmpty()) {
-                archive.addMissing(SUBJECT, "no node is running on this host as this user");
-            } else if (clusterId.isEmpty()) {
-                archive.addMissing("the cluster id", "the bundle therefore has all of this user's nodes on this host,"
-                        + " even if they belong to other clusters");
+            Map<String, NodeCard> cards = new TreeMap<>();
+            for (Map.Entry<String, Path> socket : sockets.entrySet()) {
+                cards.put(socket.getKey(), NodeCard.read(socket.getValue()));
             }
-            sockets.forEach((name, socket) -> archive.collect(name, () -> copy(name, socket, clusterId, archive)));
+            String id = !clusterId.isEmpty() ? clusterId : cards.values().stream()
+                    .filter(card -> card.hasAddressIn(bootstrap)).map(NodeCard::clusterId).findFirst().orElse("");
+            sockets.keySet().removeIf(name -> !belongsTo(requireNonNull(cards.get(name)), id, bootstrap));
+            if (sockets.isEmpty()) {
+                archive.addMissing(SUBJECT, "no node of this cluster is running on this host as this user; to include"
+                        + " a node that has not joined the cluster, name one of its listeners with -b");
+            }
+            sockets.forEach((name, socket) -> archive.collect(name, () -> copy(name, socket, archive)));
         });
     }
 
-    private static boolean areDifferentClusters(String id, String otherId) {
-        return !id.isEmpty() && !otherId.isEmpty() && !id.equals(otherId);
+    private static boolean belongsTo(NodeCard node, String clusterId, List<HostPort> bootstrap) {
+        return clusterId.isEmpty() || node.clusterId().isEmpty() ? node.hasAddressIn(bootstrap)
+                : node.clusterId().equals(clusterId);
     }
 
-    private static void copy(String name, Path socket, String clusterId, BundleArchive archive) throws IOException {
+    private static void copy(String name, Path socket, BundleArchive archive) throws IOException {
         Set<String> awaited = new TreeSet<>(List.of("log.txt", "threads.txt", "metrics.txt", "disks.txt"));
         String reason = "the node did not supply it";
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -59,12 +70,7 @@ final class LocalNodes {
             channel.connect(UnixDomainSocketAddress.of(socket));
             ZipInputStream zip = new ZipInputStream(Channels.newInputStream(channel));
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                if (!entry.getName().equals(DiagnosticsSocket.CLUSTER_ID_FILE)) {
-                    archive.copy(name + "/" + entry.getName(), zip);
-                } else if (areDifferentClusters(clusterId, new String(zip.readAllBytes(), StandardCharsets.UTF_8))) {
-                    archive.addMissing(name, "the node belongs to another cluster");
-                    return;
-                }
+                archive.copy(name + "/" + entry.getName(), zip);
                 awaited.remove(entry.getName());
             }
         } catch (ClosedChannelException e) {

@@ -33,7 +33,7 @@ public final class UsageError {
             Map.entry("produce --property", "--format"),
             Map.entry("consume --consumer.config", "--command-config"),
             Map.entry("consume --from-beginning", "--from start"),
-            Map.entry("consume --isolation-level", "--read-committed"),
+            Map.entry("consume --isolation-level", "--read-uncommitted"),
             Map.entry("consume --max-messages", "-n"),
             Map.entry("consume --offset", "--from"),
             Map.entry("consume -o", "--from"),

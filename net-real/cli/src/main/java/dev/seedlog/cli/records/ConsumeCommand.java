@@ -1,5 +1,6 @@
 package dev.seedlog.cli.records;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.LateInit;
@@ -10,6 +11,7 @@ import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Position;
 import dev.seedlog.cli.client.Topics;
 import dev.seedlog.cli.help.Examples;
+import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.client.range.RangeSettings;
@@ -71,8 +73,12 @@ public final class ConsumeCommand extends ClientCommand {
     @Option(names = "--share", paramLabel = "GROUP", description = "Joins this share group (KIP-932).")
     private @Nullable String shareGroup;
 
-    @Option(names = "--read-committed", description = "Skips records from aborted and open transactions.")
+    @Option(names = "--read-committed", description = "Skips records from aborted and open transactions, which is the"
+            + " default. With --until, the command fails if an open transaction hides committed records.")
     private boolean readCommitted;
+
+    @Option(names = "--read-uncommitted", description = "Also prints records from aborted and open transactions.")
+    private boolean readUncommitted;
 
     @Option(names = {"-f", "--format"}, paramLabel = "FORMAT",
             description = "The output format for each record. Default: '%%v\\n'. " + RecordPrinter.FIELDS)
@@ -89,6 +95,9 @@ public final class ConsumeCommand extends ClientCommand {
         printer = new RecordPrinter(terminal(), RecordPrinter.format("--format", format, "%v\n", isJson()));
         if (maxRecords < 1) {
             throw CommandFailure.usage("--num must be at least 1");
+        }
+        if (readCommitted && readUncommitted) {
+            throw CommandFailure.usage("--read-committed and --read-uncommitted are mutually exclusive");
         }
         if (shareGroup != null) {
             validateShare(shareGroup);
@@ -116,8 +125,9 @@ public final class ConsumeCommand extends ClientCommand {
         rejectWithShare(until != null, "--until", "the broker chooses the records; -n limits their number");
         rejectWithShare(from != null, "--from", "all members share one position; 'seedlog group seek " + groupId
                 + " --share --topic " + topics.get(0) + " --to POSITION' resets it");
-        rejectWithShare(readCommitted, "--read-committed", "all members share one isolation level; run 'seedlog config"
-                + " set --group " + groupId + " share.isolation.level=read_committed'");
+        String level = readCommitted ? "committed" : "uncommitted";
+        rejectWithShare(readCommitted || readUncommitted, "--read-" + level, "all members share one isolation level;"
+                + " run 'seedlog config set --group " + groupId + " share.isolation.level=read_" + level + "'");
     }
 
     private static void rejectWithShare(boolean isSet, String option, String reason) {
@@ -138,7 +148,7 @@ public final class ConsumeCommand extends ClientCommand {
     protected void run(ClientSession session) {
         ConsumeRun run = new ConsumeRun(session, printer, this::warn);
         if (shareGroup == null) {
-            run.consume(range(session), readCommitted);
+            run.consume(range(session), !readUncommitted);
             return;
         }
         List<String> names = topics.stream().distinct().toList();
@@ -151,15 +161,35 @@ public final class ConsumeCommand extends ClientCommand {
         List<TopicPartition> chosen = topics.stream().distinct()
                 .flatMap(topic -> Topics.partitions(Topics.find(session, topic), partitions).stream()).toList();
         SortedMap<TopicPartition, Long> starts = new TreeMap<>();
-        SortedMap<TopicPartition, Long> ends = new TreeMap<>();
-        requireNonNullElse(from, Position.START).resolve(session, chosen, readCommitted)
+        // An offset or a time behind an open transaction must not move back to the start of that transaction.
+        Position first = requireNonNullElse(from, Position.START);
+        first.resolve(session, chosen, !readUncommitted && first.isRelativeToEnd())
                 .forEach((partition, at) -> starts.put(partition, at.inLog()));
-        if (until != null) {
-            until.resolve(session, chosen, readCommitted).forEach((partition, at) -> ends.put(partition, at.offset()));
-        }
+        SortedMap<TopicPartition, Long> ends = until == null ? new TreeMap<>() : ends(session, until, starts);
         GroupSettings membership = group == null ? null : new GroupSettings(group, null, SESSION_TIMEOUT_MS,
                 REBALANCE_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, protocol(), true, AUTO_COMMIT_INTERVAL_MS);
         return new RangeSettings(starts, ends, maxRecords, partitions.isEmpty() && until == null,
                 membership, session.timeout().toNanos());
+    }
+
+    private SortedMap<TopicPartition, Long> ends(ClientSession session, Position last,
+            SortedMap<TopicPartition, Long> starts) {
+        List<TopicPartition> chosen = List.copyOf(starts.keySet());
+        SortedMap<TopicPartition, Position.Resolved> wanted = last.resolve(session, chosen, false);
+        SortedMap<TopicPartition, Long> ends = new TreeMap<>();
+        wanted.forEach((partition, at) -> ends.put(partition, at.offset()));
+        if (!readUncommitted) {
+            HiddenRecords hidden = new HiddenRecords(session);
+            Position.offsets(session, chosen, RecordCalls.LATEST, true).forEach((partition, stable) -> {
+                Position.Resolved at = requireNonNull(wanted.get(partition));
+                long start = requireNonNull(starts.get(partition));
+                // An offset after the end of the log asks to wait for new records.
+                if (at.offset() <= at.logEnd()) {
+                    ends.put(partition, hidden.reachableEnd(partition,
+                            new HiddenRecords.Range(start, at.offset(), stable, at.logEnd())));
+                }
+            });
+        }
+        return ends;
     }
 }

@@ -7,6 +7,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.Confirmation;
 import dev.seedlog.cli.client.Position;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,6 +42,9 @@ final class TopicTrim extends ClientCommand {
     @Option(names = "--dry-run", description = "Shows the new start offsets, and deletes nothing.")
     private boolean dryRun;
 
+    @Mixin
+    private Confirmation confirmation = new Confirmation();
+
     @Override
     protected void validate() {
         if (partitions != null && partitions.isEmpty()) {
@@ -57,6 +62,10 @@ final class TopicTrim extends ClientCommand {
                         + position.logEnd() + "; nothing was deleted");
             }
         });
+        if (!dryRun) {
+            confirmation.require(terminal(), interruption(), () -> deletions(positions),
+                    "Delete these records of topic '" + topic + "'?");
+        }
         Table table = new Table("PARTITION", "OLD-START", "NEW-START", "END");
         List<CommandFailure> failures = new ArrayList<>();
         positions.forEach((partition, position) -> {
@@ -70,5 +79,15 @@ final class TopicTrim extends ClientCommand {
             }
         });
         printOutcome(table, failures);
+    }
+
+    private static Table deletions(SortedMap<TopicPartition, Position.Resolved> positions) {
+        Table table = new Table("PARTITION", "OFFSETS TO DELETE", "OFFSETS TO KEEP");
+        positions.forEach((partition, at) -> {
+            if (at.inLog() > at.logStart()) {
+                table.add(partition.partition(), at.inLog() - at.logStart(), at.logEnd() - at.inLog());
+            }
+        });
+        return table;
     }
 }

@@ -4,7 +4,6 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.SecurityProtocol;
 import dev.seedlog.base.json.JsonObject;
 import dev.seedlog.env.Connection;
-import dev.seedlog.sim.driver.BrokerCertificate;
 import dev.seedlog.sim.driver.RealCluster;
 import dev.seedlog.sim.live.ReservedPorts;
 import java.io.IOException;
@@ -33,6 +32,7 @@ final class ClientAddresses implements AutoCloseable {
     private final List<HostPort> advertised = new ArrayList<>();
     /** The advertised addresses of the listener for containers; empty if there is no such listener. */
     private final List<HostPort> forContainers = new ArrayList<>();
+    private final String containerBindAddress;
     private final TestClusterSecurity security;
 
     /** Free ports on the loopback interface, without security. */
@@ -64,8 +64,9 @@ final class ClientAddresses implements AutoCloseable {
                 throw new IllegalArgumentException("--container-host needs a host without a port, such as"
                         + " host.docker.internal, not '" + containerHost + "'");
             }
-            requireFree("--container-host", bindAddressFor(containerHost), 0);
         }
+        containerBindAddress = containerHost == null ? LOOPBACK : ContainerHost.bindAddressFor(containerHost);
+        requireFree("--container-host", containerBindAddress, 0);
         for (int i = 0; i < brokers; i++) {
             int port = ports.isEmpty() ? reserved.next() : ports.get(i);
             bound.add(new HostPort(host, port));
@@ -77,11 +78,6 @@ final class ClientAddresses implements AutoCloseable {
         }
         security = new TestClusterSecurity(protocol,
                 Stream.concat(advertised.stream(), forContainers.stream()).map(HostPort::host).toList());
-    }
-
-    /** Only a container can resolve a name such as host.docker.internal, so a name needs all interfaces. */
-    private static String bindAddressFor(String containerHost) {
-        return BrokerCertificate.isIpAddress(containerHost) ? containerHost : "0.0.0.0";
     }
 
     private static void requireFree(String option, String host, int port) {
@@ -106,8 +102,7 @@ final class ClientAddresses implements AutoCloseable {
             String advertisedListeners = own + "," + name + "://" + advertised(id);
             if (!forContainers.isEmpty()) {
                 HostPort address = forContainers.get(id - 1);
-                listeners += "," + CONTAINER_LISTENER + "://"
-                        + new HostPort(bindAddressFor(address.host()), address.port());
+                listeners += "," + CONTAINER_LISTENER + "://" + new HostPort(containerBindAddress, address.port());
                 advertisedListeners += "," + CONTAINER_LISTENER + "://" + address;
             }
             builder.nodeConfig(id, "listeners", listeners).nodeConfig(id, "advertised.listeners", advertisedListeners);

@@ -78,7 +78,8 @@ public final class TestClusterCommand implements Callable<Integer> {
     private SecurityProtocol security = SecurityProtocol.PLAINTEXT;
 
     @Option(names = "--container-host", paramLabel = "HOST", description = "Adds a listener for containers, which"
-            + " reach this host as HOST. Unless HOST is an IP address, it listens on all interfaces.")
+            + " reach this host as HOST. For a name such as host.docker.internal, it listens on the container engine's"
+            + " bridge, or else on loopback.")
     private @Nullable String containerHost;
 
     @Option(names = "--schema-registry", description = "Also runs a schema registry for tests.")

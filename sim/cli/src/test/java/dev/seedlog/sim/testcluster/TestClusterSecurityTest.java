@@ -18,6 +18,8 @@ import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.ResponseHeader;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.Socket;
 import java.util.HexFormat;
 import java.util.List;
@@ -84,6 +86,15 @@ class TestClusterSecurityTest {
     private static void awaitLine(ControlledCluster cluster, String text) {
         cluster.driver().awaitUntil("the report has '" + text + "'",
                 () -> cluster.history().highlights("").stream().map(Line::text).anyMatch(line -> line.contains(text)));
+    }
+
+    @Test
+    void aNameThatOnlyContainersResolveDoesNotOpenAllInterfaces() throws IOException {
+        InetAddress bound = InetAddress.ofLiteral(ContainerHost.bindAddressFor("host.docker.internal"));
+
+        NetworkInterface bridge = NetworkInterface.getByName("docker0");
+        assertEquals(bridge == null ? NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress()) : bridge,
+                NetworkInterface.getByInetAddress(bound));
     }
 
     @ParameterizedTest

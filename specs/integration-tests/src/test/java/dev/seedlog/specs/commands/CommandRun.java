@@ -39,6 +39,7 @@ public final class CommandRun {
     private InputStream in = InputStream.nullInputStream();
     private OutputStream sink = out;
     private boolean isInteractive;
+    private String answer;
     private Screen screen = new Screen(24, 80);
     private Duration maxSilentWait = Duration.ofDays(1);
 
@@ -88,6 +89,12 @@ public final class CommandRun {
     public CommandRun interactive(Screen size) {
         screen = size;
         return interactive();
+    }
+
+    /** Makes standard input and output a terminal, at which the user answers each question with this line. */
+    public CommandRun answering(String line) {
+        answer = line;
+        return this;
     }
 
     /** Makes the command report immediately what it is waiting for. Otherwise it never does, even on a slow host. */
@@ -188,6 +195,17 @@ public final class CommandRun {
         @Override
         public Duration maxSilentWait() {
             return maxSilentWait;
+        }
+
+        @Override
+        public boolean canAsk() {
+            return answer != null;
+        }
+
+        @Override
+        public String ask(String prompt) {
+            print(prompt);
+            return answer;
         }
 
         @Override

@@ -86,10 +86,13 @@ class DebugBundleTest {
             try (RealCluster other = ClusterDriver.real().brokers(1).start()) {
                 Map<String, String> ofOther = filesOf(CommandRun.of(other, "debug bundle -o -"));
                 assertFalse(ofOther.containsKey("node-1/log.txt"));
-                assertHas(ofOther, "summary.txt", "belongs to another cluster");
+                assertHas(ofOther, "summary.txt", "no node of this cluster is running");
             }
-            assertHas(filesOf(CommandRun.against("localhost:1").run("debug bundle -o -")), "node-1/log.txt",
-                    "Serves clients");
+            assertFalse(filesOf(CommandRun.against("localhost:1").run("debug bundle -o -"))
+                    .containsKey("node-1/log.txt"));
+            // With the wrong protocol, the node is found by its address.
+            assertHas(filesOf(CommandRun.of(cluster, "debug bundle -o - --timeout 2s -X security.protocol=SSL")),
+                    "node-1/log.txt", "Serves clients");
         }
     }
 

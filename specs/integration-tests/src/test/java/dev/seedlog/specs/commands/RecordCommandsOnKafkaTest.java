@@ -35,10 +35,11 @@ class RecordCommandsOnKafkaTest {
             String partition = CommandRun.against(bootstrap).input("a\nb\n")
                     .run("produce orders -k customer -H h=1 -z zstd -o %p").succeeds().substring(1);
             assertEquals(partition, String.valueOf(sendAndAbort("customer")));
-            assertEquals("a h=1\nb h=1\naborted \n", run("consume orders --from -1h --until end -f '%v %h\\n'"));
-            assertEquals("a\nb\n", run("consume orders --read-committed --until end"));
+            assertEquals("a h=1\nb h=1\naborted \n",
+                    run("consume orders --from -1h --until end --read-uncommitted -f '%v %h\\n'"));
+            assertEquals("a\nb\n", run("consume orders --until end"));
             assertEquals("a\n", run("consume orders -g readers -n 1"));
-            assertEquals("b\naborted\n", run("consume orders -g readers --until end"));
+            assertEquals("b\naborted\n", run("consume orders -g readers --until end --read-uncommitted"));
             run("topic trim orders -p " + partition + " --before 1");
             assertEquals("b\n", run("consume orders -n 1"));
             assertTrue(run("topic describe orders").contains("retention.ms  86400000  topic"));

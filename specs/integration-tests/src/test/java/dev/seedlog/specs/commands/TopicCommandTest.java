@@ -82,6 +82,37 @@ class TopicCommandTest {
     }
 
     @Test
+    void aUserAtATerminalSeesWhatWouldBeDeleted() {
+        cluster.createTopic("asked", 1, 1);
+        CommandRun.against(cluster.bootstrapServers()).input("a\nb\nc\n").run("produce asked").succeeds();
+
+        assertEquals("""
+                PARTITION  OFFSETS TO DELETE  OFFSETS TO KEEP
+                0          2                  1
+                Delete these records of topic 'asked'? [y/N]\s""",
+                answering("", "topic trim asked --before -1").fails(ExitStatus.FAILURE, "nothing was deleted").out());
+        assertTrue(answering("n", "topic delete asked").fails(ExitStatus.FAILURE, "nothing was deleted").out()
+                .contains("asked  1           3"));
+        assertEquals("a\nb\nc\n", run("consume asked --until end").succeeds());
+
+        answering("y", "topic trim asked --before 1").succeeds();
+        answering("n", "topic trim asked --before 2 --yes").succeeds();
+        assertEquals("c\n", run("consume asked --until end").succeeds());
+        assertTrue(answering("Yes", "topic delete asked").succeeds().endsWith("asked  deleted\n"));
+    }
+
+    private static CommandRun answering(String answer, String line) {
+        return CommandRun.against(cluster.bootstrapServers()).answering(answer).run(line);
+    }
+
+    @Test
+    void deletingAnInternalTopicNeedsForce() {
+        run("topic delete orders __consumer_offsets --yes").fails(ExitStatus.USAGE, "needs --force");
+        run("topic describe orders").succeeds();
+        run("topic delete __transaction_state --force --if-exists").succeeds();
+    }
+
+    @Test
     void trimDeletesOnlyWhatWasAskedFor() {
         cluster.createTopic("trimmed", 2, 1);
         CommandRun.against(cluster.bootstrapServers()).input("0 a\n0 b\n0 c\n1 d\n")
