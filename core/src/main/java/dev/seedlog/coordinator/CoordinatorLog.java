@@ -107,7 +107,7 @@ final class CoordinatorLog<T> implements StateMachineLog<T> {
             BufferSlice key = new BufferSlice(keyBytes, 0, writer.sizeBytes());
             BufferSlice value = codec.writeValue(record, writer.wrap(valueBytes, 0))
                     ? new BufferSlice(valueBytes, 0, writer.sizeBytes()) : null;
-            builder.append(clock.epochMillis(), key, value);
+            builder.append(clock.clusterMillis(), key, value);
         }
         AppendOutcome outcome = leader.appendInternal(builder.build());
         if (!outcome.accepted()) {

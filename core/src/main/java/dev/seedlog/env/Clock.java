@@ -6,6 +6,9 @@ package dev.seedlog.env;
  */
 public interface Clock {
 
+    /** The {@link #expiryMillis} of a node that is waiting for the other nodes' clocks. No timestamp is older. */
+    long NOTHING_EXPIRES = 0;
+
     /** Monotonic time in nanoseconds since an arbitrary start, for all deadlines. */
     long nanoTime();
 
@@ -21,10 +24,29 @@ public interface Clock {
     long epochMillis();
 
     /**
+     * The time to store with anything that expires later, in milliseconds since 1970 UTC. On a node whose wall clock
+     * disagrees with the other nodes, this is the median of the nodes' clocks instead of {@link #epochMillis}.
+     */
+    default long clusterMillis() {
+        return epochMillis();
+    }
+
+    /**
      * The time against which timestamps are compared before anything is deleted, in milliseconds since 1970 UTC. On a
-     * node, it lags behind {@link #epochMillis} after a large forward jump of the wall clock.
+     * node, it lags behind {@link #clusterMillis} after a large forward jump, and is {@link #NOTHING_EXPIRES} for a
+     * short time after the start. Never store this time.
      */
     default long expiryMillis() {
         return epochMillis();
+    }
+
+    /** Whether {@link #expiryMillis} is a real time. A decision that is made only once should wait for that. */
+    default boolean isExpiryTimeKnown() {
+        return expiryMillis() != NOTHING_EXPIRES;
+    }
+
+    /** The total size of the recent forward jumps of this node's wall clock that expiration ignores; normally 0. */
+    default long ignoredJumpMs() {
+        return 0;
     }
 }

@@ -48,6 +48,8 @@ public final class LogState implements LogView {
     private ProducerStateManager producers;
     /** Once set, disk operations that are still in flight must not change the log. */
     private boolean closed;
+    /** Whether the log was opened before the time was known, so that its producers count as just active. */
+    private boolean areIdleTimesPending;
     /** What this log has last reported to the {@link LogActivity}. */
     private long markedRound = -1;
     private int countedProducers;
@@ -128,8 +130,16 @@ public final class LogState implements LogView {
      * segment stands in for a deleted segment. A transaction marker may be later, and has the broker's timestamp.
      */
     void restoreProducerIdleTimes() {
+        areIdleTimesPending = !context.clock().isExpiryTimeKnown();
         producers.restoreIdleTimes(context.clock().nanoTime(), context.clock().expiryMillis(), entry -> Math.max(
                 entry.lastTimestampMs(), segments.get(Math.max(0, segments.floor(entry.lastOffset()))).lastWriteMs()));
+    }
+
+    /** Repeats {@link #restoreProducerIdleTimes} if the time was unknown then, and is known now. */
+    void restorePendingIdleTimes() {
+        if (areIdleTimesPending && context.clock().isExpiryTimeKnown()) {
+            restoreProducerIdleTimes();
+        }
     }
 
     void markClosed() {

@@ -467,6 +467,7 @@ public final class PartitionLog {
 
     /** Removes idempotent producers that have been idle for {@code producer.id.expiration.ms}. */
     public void expireProducers() {
+        log.restorePendingIdleTimes();
         log.producers().expire(log.context.clock().nanoTime(), Nanos.ofMillis(log.config().producerIdExpirationMs()));
         log.onChanged();
     }
@@ -474,7 +475,7 @@ public final class PartitionLog {
     /** See {@link ProducerStateManager#expireRestored}. */
     public void expireRestoredProducers(int minCount) {
         long expiredBeforeMs = log.context.clock().expiryMillis() - log.config().producerIdExpirationMs();
-        if (log.producers().expireRestored(expiredBeforeMs, minCount)) {
+        if (log.context.clock().isExpiryTimeKnown() && log.producers().expireRestored(expiredBeforeMs, minCount)) {
             log.onChanged();
         }
     }

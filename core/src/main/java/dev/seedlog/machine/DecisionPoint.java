@@ -9,7 +9,7 @@ import dev.seedlog.env.Clock;
  * @param nextOffset the offset of the first record that the command produces
  * @param highWatermark the high watermark
  * @param nowNanos the monotonic clock, for deadlines
- * @param epochMillis the wall clock, for timestamps
+ * @param epochMillis the time for timestamps; see {@link Clock#clusterMillis}
  * @param expiryMillis the time for deleting expired state; see {@link Clock#expiryMillis}
  * @param request the request id, which a later command or timer uses to send a deferred response; {@link #NO_REQUEST}
  *     if the evaluation was not triggered by a request

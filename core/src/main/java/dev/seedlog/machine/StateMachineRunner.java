@@ -369,7 +369,7 @@ public final class StateMachineRunner<T> {
     }
 
     private DecisionPoint point(long request) {
-        return new DecisionPoint(epoch, log.endOffset(), log.highWatermark(), clock.nanoTime(), clock.epochMillis(),
+        return new DecisionPoint(epoch, log.endOffset(), log.highWatermark(), clock.nanoTime(), clock.clusterMillis(),
                 clock.expiryMillis(), request);
     }
 

@@ -6,7 +6,8 @@ import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.log.file.ReclaimingDisk;
-import dev.seedlog.node.shard.ExpiryClock;
+import dev.seedlog.node.clock.ClusterClock;
+import dev.seedlog.node.clock.ExpiryClock;
 import dev.seedlog.node.shard.WorkerShard;
 import dev.seedlog.node.startup.NodeLimits;
 import dev.seedlog.quorum.storage.QuorumObserver;
@@ -39,10 +40,11 @@ public final class BrokerProgram implements NodeProgram {
 
     @Override
     public ShardProgram createShard(ShardEnv given, NodeControl control) {
-        ShardEnv env = ReclaimingDisk.addTo(ExpiryClock.addTo(given), NodeLimits.of(given, config).descriptors());
+        ClusterClock clock = new ClusterClock(ExpiryClock.of(given));
+        ShardEnv env = ReclaimingDisk.addTo(clock.addTo(given), NodeLimits.of(given, config).descriptors());
         return env.shards().self() == env.shards().controlLoop()
-                ? new ControlLoop(config, codecs, observer, env, control)
-                : new WorkerShard(config, codecs, env, control);
+                ? new ControlLoop(config, codecs, observer, env, clock, control)
+                : new WorkerShard(config, codecs, env, clock, control);
     }
 
     @Override

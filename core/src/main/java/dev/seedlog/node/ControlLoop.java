@@ -18,6 +18,7 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.node.clock.ClusterClock;
 import dev.seedlog.node.shard.NodeMetrics;
 import dev.seedlog.node.shard.ShardControlMessage;
 import dev.seedlog.node.shard.WorkerShards;
@@ -100,7 +101,7 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
     private Optional<BrokerRole> broker = Optional.empty();
 
     ControlLoop(NodeConfig config, CodecInstances instances, QuorumObserver observer, ShardEnv env,
-            NodeControl control) {
+            ClusterClock clock, NodeControl control) {
         this.observer = observer;
         this.config = config;
         this.env = env;
@@ -116,7 +117,7 @@ final class ControlLoop implements ShardProgram, NodeDirectories.Listener {
         this.others = new WorkerShards(mailbox, directories, admission);
         this.parts = new NodeParts(config, env, NodeLimits.codecs(env, instances), directories, listeners, others,
                 control.logLevels(), RequestScheduler.ofControlLoop(env.clock(), env.timers(), env.probes()));
-        this.metadata = new NodeQuorum(parts, observer, this::onMetadata, this::fail);
+        this.metadata = new NodeQuorum(parts, clock, observer, this::onMetadata, this::fail);
         this.startup = new StartupReporter(env.clock(), env.timers(), this::waitingFor,
                 what -> observer.startWaits(config.nodeId(), what));
         this.tls = new NodeTls(config, env);

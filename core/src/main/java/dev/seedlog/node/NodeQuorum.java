@@ -11,8 +11,12 @@ import dev.seedlog.forwarding.ControllerChannels;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.BootstrapRecords;
+import dev.seedlog.metadata.MetadataDelta;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.node.clock.ClockMonitor;
+import dev.seedlog.node.clock.ClusterClock;
 import dev.seedlog.node.shard.AuthenticationFailures;
 import dev.seedlog.node.shard.ShardControlMessage;
 import dev.seedlog.node.startup.StartupChecks;
@@ -38,6 +42,7 @@ final class NodeQuorum {
 
     private final NodeParts node;
     private final ShardEnv env;
+    private final ClusterClock clock;
     private final NodeConfig config;
     private final QuorumObserver observer;
     private final MetadataListener onMetadata;
@@ -48,12 +53,15 @@ final class NodeQuorum {
     private @Nullable MetadataQuorum quorum;
     private @Nullable MetadataMetrics metrics;
     private @Nullable ControllerChannels channels;
+    private @Nullable ClockMonitor clocks;
     private @Nullable QuorumAutoJoin autoJoin;
 
     /** Creates an inactive instance. The quorum is not created until {@code start} is called. */
-    NodeQuorum(NodeParts node, QuorumObserver observer, MetadataListener onMetadata, Consumer<String> onFatal) {
+    NodeQuorum(NodeParts node, ClusterClock clock, QuorumObserver observer, MetadataListener onMetadata,
+            Consumer<String> onFatal) {
         this.node = node;
         this.env = node.env();
+        this.clock = clock;
         this.config = node.config();
         this.observer = observer;
         this.onMetadata = onMetadata;
@@ -111,11 +119,19 @@ final class NodeQuorum {
 
     private void create(QuorumSettings settings) {
         quorum = new MetadataQuorum(toControllers(), node.directories().metadata(), settings, node.codecs(), observer,
-                new MetadataQuorum.Listeners(onMetadata, onFatal));
+                new MetadataQuorum.Listeners(this::publish, onFatal));
+        clocks = new ClockMonitor(env, clock, config.nodeId(), quorum.driver().clocks(),
+                times -> node.mailbox().sendToOthers(new ShardControlMessage.ClocksChanged(times)));
         channels = new ControllerChannels(toControllers(), config.nodeId(), quorum,
                 config.config().getInt(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS), node.scheduler());
         metrics = new MetadataMetrics(quorum, env.clock(), config.has(ProcessRole.BROKER));
         quorum.whenLeaderChanges(channels::locationChanged);
+    }
+
+    /** Updates the clocks first, so that the shards know the time before they load their logs. */
+    private void publish(MetadataImage image, MetadataDelta delta) {
+        requireNonNull(clocks).onNodes(image.cluster(), requireQuorum().driver().voters());
+        onMetadata.onMetadata(image, delta);
     }
 
     /**
@@ -178,6 +194,9 @@ final class NodeQuorum {
 
     /** Closes the channels. Requests that wait for the controller fail. */
     void closeChannels() {
+        if (clocks != null) {
+            clocks.stop();
+        }
         if (autoJoin != null) {
             autoJoin.stop();
         }

@@ -55,7 +55,7 @@ final class ClusterMetrics {
         report.gauge(controller("LastAppliedRecordOffset"), quorum.appliedOffset());
         report.gauge(controller("LastAppliedRecordTimestamp"), timestampMs);
         // The active controller has written the log, so it does not lag.
-        report.gauge(controller("LastAppliedRecordLagMs"), quorum.leads() ? 0 : clock.epochMillis() - timestampMs);
+        report.gauge(controller("LastAppliedRecordLagMs"), quorum.leads() ? 0 : clock.clusterMillis() - timestampMs);
         report.gauge(controller("LastCommittedRecordOffset"),
                 quorum.driver().hasLog() ? quorum.driver().log().highWatermark() - 1 : -1);
         report.gauge(controller("IgnoredStaticVoters"), quorum.ignoresStaticVoters() ? 1 : 0);

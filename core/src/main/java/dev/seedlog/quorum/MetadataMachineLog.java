@@ -78,7 +78,7 @@ final class MetadataMachineLog implements StateMachineLog<MetadataRecord> {
 
     @Override
     public boolean tryAppend(int epoch, List<MetadataRecord> records) {
-        long nowMs = env.clock().epochMillis();
+        long nowMs = env.clock().clusterMillis();
         builder.begin(driver.endOffset(), Compression.NONE).leaderEpoch(epoch);
         for (MetadataRecord record : records) {
             int length = MetadataRecordCodec.sizeBytes(record);

@@ -86,7 +86,7 @@ public final class MetadataMetrics {
         long timestampMs = quorum.loader().appliedTimestampMs();
         report.gauge(broker("last-applied-record-offset"), quorum.appliedOffset());
         report.gauge(broker("last-applied-record-timestamp"), timestampMs);
-        report.gauge(broker("last-applied-record-lag-ms"), clock.epochMillis() - timestampMs);
+        report.gauge(broker("last-applied-record-lag-ms"), clock.clusterMillis() - timestampMs);
         report.gauge(broker("ignored-static-voters"), quorum.ignoresStaticVoters() ? 1 : 0);
     }
 

@@ -41,6 +41,7 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
     public final Runnable completeFlushes;
     private Uuid directoryId = new Uuid(3, 4);
     public long nowMs = 1_000_000;
+    public boolean awaitsClocks;
     public Faults faults = Faults.NONE;
     public TimerQueue timers;
     public ShardEnv env;
@@ -84,6 +85,11 @@ public class LogWorld implements LogDirectory.Listener, PartitionLog.Listener {
             @Override
             public long epochMillis() {
                 return nowMs;
+            }
+
+            @Override
+            public long expiryMillis() {
+                return awaitsClocks ? NOTHING_EXPIRES : nowMs;
             }
         };
         timers = new TimerQueue(clock);

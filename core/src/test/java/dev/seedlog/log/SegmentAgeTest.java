@@ -113,6 +113,21 @@ class SegmentAgeTest {
     }
 
     @Test
+    void aWaitForTheOtherClocksDoesNotRenewAProducer() {
+        create(LogConfig.DEFAULT);
+        append(Batches.at(1).producer(5, 0, 0));
+        world.nowMs += LogConfig.DEFAULT.producerIdExpirationMs();
+        world.awaitsClocks = true;
+        restart();
+        log.expireProducers();
+        assertNotNull(log.producers().entry(5));
+
+        world.awaitsClocks = false;
+        log.expireProducers();
+        assertNull(log.producers().entry(5));
+    }
+
+    @Test
     void aLowerFileDeleteDelayDoesNotWaitForEarlierDeletions() {
         create(LogConfig.DEFAULT.withFileDeleteDelayMs(100 * RETENTION_MS));
         append(Batches.at(1));

@@ -39,7 +39,7 @@ class NodeQuorumTest {
         Documents documents = new Documents();
         ShardEnv env = new ShardEnv(clock, new TimerQueue(clock), null, documents, null, null, null, null);
         NodeQuorum quorum = new NodeQuorum(new NodeParts(NodeConfig.of(Config.of(entries)), env, null, null, null,
-                null, null, null), null, null, null);
+                null, null, null), null, null, null, null);
         quorum.toControllers();
         quorum.toControllers();
         assertEquals(List.of("file:/token"), documents.asked);

@@ -24,6 +24,7 @@ public final class SimClock {
     private long localBase;
     private long wallOffsetNanos;
     private long transientErrorNanos;
+    private long errorAtStartNanos;
     private long driftPpm;
     private boolean driftUnseen;
     private long wallUnseenNanos;
@@ -45,6 +46,7 @@ public final class SimClock {
             // The wall clock continues, with the same drift.
             this.wallOffsetNanos = before.nanoTime() + before.wallOffsetNanos - localBase;
             this.driftPpm = before.driftPpm;
+            this.errorAtStartNanos = before.errorAtStartNanos;
         }
     }
 
@@ -77,9 +79,19 @@ public final class SimClock {
         long jumpNanos = nanos - transientErrorNanos;
         transientErrorNanos = nanos;
         if (jumpNanos != 0) {
-            wallUnseenNanos += Math.max(0, jumpNanos);
+            wallUnseenNanos += nanos == 0 ? 0 : jumpNanos;
             onChange.accept(jumpNanos);
         }
+    }
+
+    /** Makes the next process on this host start with the given {@linkplain #setTransientError transient error}. */
+    public void setErrorAtNextStart(long nanos) {
+        errorAtStartNanos = nanos;
+    }
+
+    void onProcessStart() {
+        setTransientError(errorAtStartNanos);
+        errorAtStartNanos = 0;
     }
 
     /** The part of {@link #epochMillis} that comes from {@link #setTransientError}. */

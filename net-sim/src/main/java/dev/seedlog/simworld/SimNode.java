@@ -97,7 +97,7 @@ public final class SimNode {
             throw new IllegalStateException("node " + name + " is already running");
         }
         machine.powerOn();
-        clock().setTransientError(0);
+        clock().onProcessStart();
         incarnation++;
         earlierTurns = turns();
         isStopRequested = false;

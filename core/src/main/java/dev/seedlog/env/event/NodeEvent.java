@@ -111,6 +111,24 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
+    /** A node that has started knows too few of the nodes' clocks to trust their median. */
+    record AwaitsClocks(int knownCount, int nodeCount, long maxWaitMs) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Retention and expiration wait up to {} ms for the other nodes' clocks; {} of {} clocks are known",
+                    maxWaitMs, knownCount, nodeCount);
+        }
+    }
+
+    /** A node has stopped waiting for the other nodes' clocks. */
+    record EndedClockWait(int knownCount, int nodeCount, boolean isTimedOut) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Retention and expiration start with {} of {} clocks{}", knownCount, nodeCount, isTimedOut
+                    ? ". The other nodes are down, or they or the active controller do not exchange clocks" : "");
+        }
+    }
+
     /** A connection is closed because a response is overdue. */
     record RequestTimedOut(HostPort peer, Enum<?> api) implements NodeEvent {
         @Override

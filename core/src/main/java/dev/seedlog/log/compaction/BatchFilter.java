@@ -110,7 +110,7 @@ final class BatchFilter {
         previousLeaderEpoch = RecordBatch.NO_LEADER_EPOCH;
         mappedEndOffset = mappedEnd;
         rangeEndOffset = range.endOffset();
-        nowMs = log.context().clock().epochMillis();
+        nowMs = log.context().clock().clusterMillis();
         expiryMs = log.context().clock().expiryMillis();
         expiration = log.expiration();
         limits = expiration.beginCompaction(range.firstDirtyOffset());

@@ -102,7 +102,7 @@ public final class LogContext {
     public String newStrayEnding(String directory, String why) {
         List<String> names = disk().list(directory).stream().map(DirectoryEntry::name).toList();
         while (true) {
-            String ending = LogFileNames.straySegment(why, clock().epochMillis(), random.nextLong());
+            String ending = LogFileNames.straySegment(why, clock().clusterMillis(), random.nextLong());
             if (names.stream().noneMatch(name -> name.endsWith(ending))) {
                 return ending;
             }

@@ -1,5 +1,6 @@
 package dev.seedlog.log.producer;
 
+import dev.seedlog.env.Clock;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.io.BatchScan;
@@ -90,7 +91,10 @@ public final class ProducerReplay {
 
     /** Makes the replay omit the {@link ExpiredProducers}, given {@code producer.id.expiration.ms}. */
     public ProducerReplay omittingExpired(long expirationMs) {
-        expired = new ExpiredProducers(snapshots, context.clock().expiryMillis() - expirationMs);
+        // Recovery cannot wait for the other nodes' clocks, and omits only producers that the snapshot omits too.
+        Clock clock = context.clock();
+        long nowMs = clock.isExpiryTimeKnown() ? clock.expiryMillis() : clock.clusterMillis();
+        expired = new ExpiredProducers(snapshots, nowMs - expirationMs);
         return this;
     }
 

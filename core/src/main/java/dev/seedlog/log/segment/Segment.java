@@ -64,7 +64,7 @@ public final class Segment {
         this.indexes = new SegmentIndexes(context, directory, baseOffset, ending, config);
         this.search = new IndexedSearch(this, context.scan());
         context.segments().addSegments(1);
-        this.createdMs = context.clock().epochMillis();
+        this.createdMs = context.clock().clusterMillis();
         this.lastWriteMs = createdMs;
         // segment.jitter.ms (log.roll.jitter.ms, log.roll.jitter.hours) keeps partitions from rolling together.
         this.rollJitterMs = config.segmentJitterMs() <= 0 ? 0
@@ -228,7 +228,11 @@ public final class Segment {
             throw e;
         }
         sizeBytes += lengthBytes;
-        lastWriteMs = context.clock().epochMillis();
+        lastWriteMs = context.clock().clusterMillis();
+        if (lastWriteMs != context.clock().epochMillis()) {
+            // The operating system has stored the time of a wrong clock, which a restart would read.
+            context.disk().setLastModifiedMs(path(), lastWriteMs);
+        }
         context.pageCache().add(lengthBytes);
     }
 
@@ -284,7 +288,7 @@ public final class Segment {
 
     private long waitedMs(long timestampMs) {
         long first = firstBatchTimestampMs();
-        return first >= 0 ? timestampMs - first : context.clock().epochMillis() - createdMs;
+        return first >= 0 ? timestampMs - first : context.clock().clusterMillis() - createdMs;
     }
 
     /** The largest timestamp of the first batch; negative if there is none. */
@@ -406,7 +410,7 @@ public final class Segment {
             forgetOffsets();
         }
         if (position == 0) {
-            createdMs = context.clock().epochMillis();
+            createdMs = context.clock().clusterMillis();
             firstBatchTimestampKnown = false;
             firstBatchTimestampMs = RecordBatch.NO_TIMESTAMP;
         } else {

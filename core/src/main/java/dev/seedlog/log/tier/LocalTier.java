@@ -74,7 +74,7 @@ public final class LocalTier {
         if (closed.isEmpty() || config.copyLagMs() == 0 || config.copyLagBytes() == 0 || log.space().isShort()) {
             return closed;
         }
-        long nowMs = log.state().context.clock().epochMillis();
+        long nowMs = log.state().context.clock().clusterMillis();
         long newerBytes = bytesFrom(fromOffset);
         int count = 0;
         for (; count < closed.size(); count++) {

@@ -3,6 +3,7 @@ package dev.seedlog.node.shard;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
+import dev.seedlog.node.clock.ClusterClock;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.ReplicaManager;
 import dev.seedlog.replica.background.BlockedRetention;
@@ -73,14 +74,13 @@ final class ShardConditions {
     /** Returns a new list of the warnings, each as one or more sentences. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        long ignoredMs = env.clock().epochMillis() - env.clock().expiryMillis();
-        if (ignoredMs > 0 && env.shards().self() == 0) {
-            warnings.add(ExpiryClock.describeIgnored(ignoredMs));
+        if (env.shards().self() == 0) {
+            ClusterClock.describeDeviation(env.clock()).ifPresent(warnings::add);
         }
         addPartitions(warnings, "lost records", ofLog(log -> log.corruption().lostRecords()));
         addPartitions(warnings, "quarantined committed records", ofLog(ShardConditions::quarantinedRecords));
         addPartitions(warnings, "blocked retention",
-                replica -> BlockedRetention.of(replica, env.clock().epochMillis()));
+                replica -> BlockedRetention.of(replica, env.clock().clusterMillis()));
         addPartitions(warnings, "blocked compaction", ofLog(tasks::blockedCompaction));
         return warnings;
     }

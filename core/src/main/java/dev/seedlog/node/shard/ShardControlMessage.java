@@ -11,6 +11,7 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.node.clock.PeerTimes;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.wire.WireMessage;
@@ -88,6 +89,10 @@ public sealed interface ShardControlMessage extends ShardMessage {
 
     /** To a worker: the active controller's API versions, to be advertised for forwarded APIs. */
     record ControllerVersions(PeerVersions versions) implements ShardControlMessage {
+    }
+
+    /** To a worker: what is known about the other nodes' clocks has changed. */
+    record ClocksChanged(PeerTimes times) implements ShardControlMessage {
     }
 
     /** To a worker: report the sizes of your logs. */

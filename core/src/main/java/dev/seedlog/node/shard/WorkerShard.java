@@ -13,6 +13,7 @@ import dev.seedlog.env.ShardProgram;
 import dev.seedlog.log.config.CheckpointIntervals;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.node.clock.ClusterClock;
 import dev.seedlog.node.startup.NodeLimits;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -39,6 +40,7 @@ public final class WorkerShard implements ShardProgram {
 
     private final NodeConfig config;
     private final ShardEnv env;
+    private final ClusterClock clock;
     private final NodeControl control;
     private final Codecs codecs;
     private final ShardMailbox mailbox;
@@ -61,9 +63,11 @@ public final class WorkerShard implements ShardProgram {
     /** The number of shards that have not yet replied to this shard's Flush message. */
     private int unflushed;
 
-    public WorkerShard(NodeConfig config, CodecInstances instances, ShardEnv env, NodeControl control) {
+    public WorkerShard(NodeConfig config, CodecInstances instances, ShardEnv env, ClusterClock clock,
+            NodeControl control) {
         this.config = config;
         this.env = env;
+        this.clock = clock;
         this.control = control;
         this.codecs = NodeLimits.codecs(env, instances);
         this.mailbox = new ShardMailbox(env.shards(), this::onMessage);
@@ -121,6 +125,8 @@ public final class WorkerShard implements ShardProgram {
             sendToControlLoop(new ShardControlMessage.Applied(changed.number()));
         } else if (mail instanceof ShardControlMessage.ControllerVersions active) {
             requireServing().onControllerVersions(active.versions());
+        } else if (mail instanceof ShardControlMessage.ClocksChanged changed) {
+            clock.follow(changed.times());
         } else if (mail instanceof ShardControlMessage.MeasureLogs) {
             sendToControlLoop(new ShardControlMessage.LogsMeasured(
                     StorageReporter.sizesOf(requireData().replicas(), env.faults())));

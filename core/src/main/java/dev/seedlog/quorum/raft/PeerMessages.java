@@ -31,11 +31,13 @@ final class PeerMessages {
 
     private final String listener;
     private final FetchedBatchReader batches;
+    private final PeerClocks clocks;
 
     /** Creates a converter for a quorum that communicates over the given listener. */
-    PeerMessages(String listener, RecordReader records) {
+    PeerMessages(String listener, RecordReader records, PeerClocks clocks) {
         this.listener = listener;
         this.batches = new FetchedBatchReader(records);
+        this.clocks = clocks;
     }
 
     /** The API of a request. */
@@ -55,7 +57,7 @@ final class PeerMessages {
     }
 
     /** Converts a request to a protocol message. Returns null for a pre-vote if the version does not support it. */
-    static @Nullable WireMessage message(RaftRequest request, short version) {
+    @Nullable WireMessage message(RaftRequest request, short version) {
         if (request instanceof RaftRequest.Vote vote) {
             return vote.preVote() && version < PRE_VOTE_VERSION ? null : VoteMessages.request(vote);
         } else if (request instanceof RaftRequest.BeginQuorumEpoch begin) {
@@ -63,7 +65,7 @@ final class PeerMessages {
         } else if (request instanceof RaftRequest.EndQuorumEpoch end) {
             return EndQuorumEpochMessages.request(end);
         } else if (request instanceof RaftRequest.Fetch fetch) {
-            return FetchMessages.request(fetch, version);
+            return clocks.addTo(FetchMessages.request(fetch, version));
         } else if (request instanceof RaftRequest.UpdateVoter update) {
             return VoterChangeMessages.request(update);
         }
@@ -93,7 +95,11 @@ final class PeerMessages {
                     EndQuorumEpochMessages.received(EndQuorumEpochResponse.read(body, version), listener);
             case UPDATE_RAFT_VOTER -> Optional.of(
                     VoterChangeMessages.received(UpdateRaftVoterResponse.read(body, version), listener));
-            case FETCH -> FetchMessages.received(FetchResponse.read(body, version), listener, version, batches);
+            case FETCH -> {
+                FetchResponse response = FetchResponse.read(body, version);
+                clocks.onResponse(response);
+                yield FetchMessages.received(response, listener, version, batches);
+            }
             default -> FetchSnapshotMessages.received(FetchSnapshotResponse.read(body, version), listener);
         };
     }

@@ -13,6 +13,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.BeginQuorumEpochRequest;
 import dev.seedlog.wire.message.EndQuorumEpochRequest;
 import dev.seedlog.wire.message.FetchRequest;
+import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.FetchSnapshotRequest;
 import dev.seedlog.wire.message.UpdateRaftVoterRequest;
 import dev.seedlog.wire.message.VoteRequest;
@@ -80,11 +81,19 @@ public final class QuorumHandlers {
     public void fetch(RequestContext context, FetchRequest request) {
         context.setFromFollower(true);
         short version = context.version();
+        if (driver.settings().clusterId().equals(request.clusterId())) {
+            driver.clocks().onRequest(request);
+        }
         FetchMessages.received(request, version).ifPresentOrElse(asked -> driver.handle(asked,
                 RaftReply.to(context, (response, records) -> response instanceof RaftResponse.Fetch fetch
-                        ? FetchMessages.response(fetch, records, listener(context), version)
+                        ? withClocks(FetchMessages.response(fetch, records, listener(context), version), request)
                         : FetchMessages.rejection(response.error()))),
                 () -> context.respond(FetchMessages.rejection(ErrorCode.INVALID_REQUEST)));
+    }
+
+    /** Only the leader hears from all nodes. Other controllers have old readings. */
+    private FetchResponse withClocks(FetchResponse response, FetchRequest request) {
+        return driver.leads() ? driver.clocks().addTo(response, request) : response;
     }
 
     /** Handles FetchSnapshot. */

@@ -18,7 +18,6 @@ import dev.seedlog.raft.RaftRequest;
 import dev.seedlog.raft.RaftResponse;
 import dev.seedlog.raft.Voter;
 import dev.seedlog.raft.VoterSet;
-import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireReader;
@@ -71,7 +70,7 @@ final class QuorumPeers {
     private VoterSet resolvedVoters = VoterSet.EMPTY;
 
     /** @param guard runs each response handler and handles its failures, since a handler may read the log */
-    QuorumPeers(ShardEnv env, QuorumSettings settings, RecordReader recordReader, Consumer<RaftInput> kernel,
+    QuorumPeers(ShardEnv env, QuorumSettings settings, PeerMessages messages, Consumer<RaftInput> kernel,
             ClusterMembership membership, ConflictingLeaders otherLeaders, Consumer<Runnable> guard) {
         this.otherLeaders = otherLeaders;
         this.guard = guard;
@@ -83,7 +82,7 @@ final class QuorumPeers {
         this.connector = new PeerConnector(env, frames, "raft-client-" + settings.nodeId(), settings::clusterId,
                 LARGEST_RESPONSE_BYTES);
         this.kernel = kernel;
-        this.messages = new PeerMessages(settings.listener(), recordReader);
+        this.messages = messages;
     }
 
     /** Releases the buffers of the responses received during this event loop iteration. */
@@ -368,7 +367,7 @@ final class QuorumPeers {
         void call(RaftRequest request, Consumer<RaftResponse> onResponse, Runnable onLost) {
             Api api = PeerMessages.api(request);
             // The request times out after controller.quorum.request.timeout.ms.
-            if (!requireNonNull(channel).send(PeerRequest.of(api, version -> PeerMessages.message(request, version)),
+            if (!requireNonNull(channel).send(PeerRequest.of(api, version -> messages.message(request, version)),
                     settings.timeouts().requestNanos(),
                     new Receiver(api, this, onResponse, onLost))) {
                 onLost.run();

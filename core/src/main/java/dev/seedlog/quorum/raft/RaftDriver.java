@@ -110,6 +110,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private final SnapshotStore snapshots;
     private final Timer repairTimer;
     private final ClusterMembership membership;
+    private final PeerClocks clocks;
     private final QuorumPeers peers;
     /** The history of voter sets and kraft.version levels. Rebuilt whenever the log is opened. */
     private ControlHistory controls;
@@ -158,8 +159,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         ConflictingLeaders otherLeaders = new ConflictingLeaders(env.timers(), settings.timeouts(),
                 () -> controls.lastVersion() >= ControlHistory.DYNAMIC_VOTERS_VERSION, this::failUnlessLeader);
         this.membership = new ClusterMembership(settings.clusterId(), () -> controls.lastVoters().size(), this::fail);
-        this.peers =
-                new QuorumPeers(env, settings, recordReader, this::give, membership, otherLeaders, this::whileRunning);
+        this.clocks = new PeerClocks(env.clock(), settings.nodeId());
+        this.peers = new QuorumPeers(env, settings, new PeerMessages(settings.listener(), recordReader, clocks),
+                this::give, membership, otherLeaders, this::whileRunning);
         this.controls = new ControlHistory(settings.staticVoters());
     }
 
@@ -477,6 +479,11 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     /** The clock for the times in {@link #describe()}. Its monotonic time starts at 0. */
     public Clock clock() {
         return clock;
+    }
+
+    /** The other nodes' wall clocks. */
+    public PeerClocks clocks() {
+        return clocks;
     }
 
     /** Whether this node knows everything that was committed when it started. */

@@ -242,10 +242,10 @@ final class RaftEffects {
             driver.appended(append.baseOffset());
         } else if (effect instanceof RaftEffect.AppendLeaderChange append) {
             BufferSlice built = ControlRecords.leaderChangeBatch(builder, append.offset(), append.change(),
-                    env.clock().epochMillis());
+                    env.clock().clusterMillis());
             append(append.offset(), append.change().epoch(), BufferSlice.of(built.toByteArray()));
         } else if (effect instanceof RaftEffect.AppendVoters append) {
-            BufferSlice built = ControlRecords.votersBatch(builder, append, env.clock().epochMillis());
+            BufferSlice built = ControlRecords.votersBatch(builder, append, env.clock().clusterMillis());
             append(append.offset(), append.epoch(), BufferSlice.of(built.toByteArray()));
             env.probes().report(LOG, new QuorumEvent.AppendedVoters(
                     append.voters().voters().stream().map(voter -> voter.key().id()).toList(), append.offset(),

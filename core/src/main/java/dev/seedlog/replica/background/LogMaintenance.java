@@ -65,7 +65,7 @@ public final class LogMaintenance {
             // Followers and consumers with a fetch session need the new log start offset.
             replicas.onStartMoved(log);
         }
-        BlockedRetention.of(replica, replicas.clock().epochMillis()).ifPresentOrElse(reason -> {
+        BlockedRetention.of(replica, replicas.clock().clusterMillis()).ifPresentOrElse(reason -> {
             if (blocked.add(replica)) {
                 LOG.warn("Partition {}: {}", replica.name(), reason);
             }

@@ -55,7 +55,7 @@ public final class ReplicaMetrics {
         replicas.report(report, eachPartition);
         MetricTable partitions = eachPartition ? report.table(PARTITIONS) : null;
         MetricTable logs = eachPartition ? report.table(LOGS) : null;
-        Totals totals = new Totals(replicas.clock().epochMillis() - lateAfterMs);
+        Totals totals = new Totals(replicas.clock().clusterMillis() - lateAfterMs);
         int[] states = new int[ReplicaState.values().length];
         for (Replica replica : replicas.all()) {
             states[replicas.stateOf(replica).ordinal()]++;
@@ -71,7 +71,7 @@ public final class ReplicaMetrics {
         }
         totals.report(report);
         report.gauge(Totals.name("IgnoredClockJumpMs"),
-                replicas.clock().epochMillis() - replicas.clock().expiryMillis(), MetricValue.Merge.MAX);
+                replicas.clock().ignoredJumpMs(), MetricValue.Merge.MAX);
         for (ReplicaState state : ReplicaState.values()) {
             report.gauge(Totals.name("ReplicaCount").with("state", state.label()), states[state.ordinal()]);
         }

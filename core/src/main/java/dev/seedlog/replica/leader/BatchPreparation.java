@@ -75,7 +75,13 @@ final class BatchPreparation {
         stored = null;
         rejection = null;
         validator.begin(records.buffer(), records.offset(), records.lengthBytes(), settings.rules(), produceVersion,
-                clock.epochMillis());
+                nowMs());
+    }
+
+    /** The time for LogAppendTime or for the timestamp limits, where a clock that is behind would reject records. */
+    private long nowMs() {
+        return settings.rules().timestampType() == TimestampType.LOG_APPEND_TIME ? clock.clusterMillis()
+                : Math.max(clock.clusterMillis(), clock.epochMillis());
     }
 
     /** Performs a bounded amount of work. Returns true once the batch is ready to append or has been rejected. */

@@ -229,7 +229,7 @@ public final class LeaderAppender {
     }
 
     AppendOutcome appendMarker(PartitionLeader leader, TransactionMarker marker) {
-        AppendOutcome outcome = queue(leader, withinLimit(leader, marker).toBatch(builder, clock.epochMillis()),
+        AppendOutcome outcome = queue(leader, withinLimit(leader, marker).toBatch(builder, clock.clusterMillis()),
                 AppendOrigin.COORDINATOR, false);
         if (outcome.accepted()) {
             leader.verifications().onMarker(marker);

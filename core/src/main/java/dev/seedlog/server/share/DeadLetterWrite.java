@@ -263,7 +263,7 @@ final class DeadLetterWrite {
             return;
         }
         BatchBuilder builder = new BatchBuilder(shard.codecs()).begin(0, Compression.NONE);
-        records.appendTo(builder, doneCount, maxCount, shard.env().clock().epochMillis());
+        records.appendTo(builder, doneCount, maxCount, shard.env().clock().clusterMillis());
         int count = builder.recordCount();
         BufferSlice batch = builder.build();
         charge(batch.lengthBytes(), builder.work());

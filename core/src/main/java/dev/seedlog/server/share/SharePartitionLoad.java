@@ -68,7 +68,7 @@ final class SharePartitionLoad {
             ShareState state = new ShareState(stateEpoch, partition.leaderEpoch(), offset, 0, List.of());
             call(StateApis.WRITE, state, nothing -> partition.onLoaded(state));
         };
-        long oldestMs = Math.max(0, context.shard().env().clock().epochMillis() - reset.durationMs());
+        long oldestMs = Math.max(0, context.shard().env().clock().clusterMillis() - reset.durationMs());
         switch (reset.strategy()) {
             case LATEST -> find(LeaderOffsets.LATEST, store);
             case EARLIEST -> find(LeaderOffsets.EARLIEST, store);

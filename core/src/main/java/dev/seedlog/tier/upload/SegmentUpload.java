@@ -207,7 +207,7 @@ final class SegmentUpload {
             fail("its records do not end at offset " + name.endOffset() + ", or are not stable");
             return;
         }
-        SegmentIndex index = new SegmentIndex(name, startOffsets.deletedBelow(), context.env.clock().epochMillis(),
+        SegmentIndex index = new SegmentIndex(name, startOffsets.deletedBelow(), context.env.clock().clusterMillis(),
                 chunks.finish(), log.leaderEpochs().between(name.baseOffset() - 1, name.endOffset()),
                 log.lookup().abortedTransactions(name.baseOffset(), name.endOffset()),
                 producers == null ? BufferSlice.EMPTY : BufferSlice.of(producers.bytes()));

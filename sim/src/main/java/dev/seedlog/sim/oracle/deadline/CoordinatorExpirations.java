@@ -6,9 +6,13 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.offsets.CommittedOffset;
+import dev.seedlog.node.clock.ClockMonitor;
+import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.oracle.replica.ClockSkew;
 import dev.seedlog.sim.oracle.response.Exchange;
 import dev.seedlog.sim.oracle.response.PromiseWatch;
@@ -34,6 +38,7 @@ import dev.seedlog.wire.message.JoinGroupRequest;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.LeaveGroupRequest;
 import dev.seedlog.wire.message.OffsetCommitRequest;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,6 +65,8 @@ final class CoordinatorExpirations implements TimerWatch, IoObserver {
     private final Deadlines deadlines;
     private final Recorder recorder;
     private final ClockSkew skew;
+    /** The nodes that have announced a wait for the other nodes' clocks, and not yet its end. */
+    private final Map<Integer, ClockWait> clockWaits = new HashMap<>();
     private final Predicate<OffsetCommitKey> mayBeDeleted;
     private final long offsetsRetentionMs;
     private final long idExpirationMs;
@@ -81,6 +88,26 @@ final class CoordinatorExpirations implements TimerWatch, IoObserver {
         offsetsRetentionMs = MINUTE_MS * Long.parseLong(node.getOrDefault(ExpirationProgram.OFFSETS_RETENTION,
                 String.valueOf(BrokerConfigKeys.OFFSETS_RETENTION_MINUTES.defaultValue())));
         idExpirationMs = Long.parseLong(node.getOrDefault(ExpirationProgram.TRANSACTIONAL_ID_EXPIRATION, "0"));
+    }
+
+    /** The end of a wait, on the monotonic clock of one process. */
+    private record ClockWait(int incarnation, long endNanos) {
+    }
+
+    @Override
+    public void onEvent(ServerNode server, Event event) {
+        if (event instanceof NodeEvent.AwaitsClocks) {
+            clockWaits.put(server.id(), new ClockWait(server.node().incarnation(),
+                    server.node().clock().nanoTime() + Nanos.ofMillis(ClockMonitor.MAX_WAIT_MS)));
+        } else if (event instanceof NodeEvent.EndedClockWait) {
+            clockWaits.remove(server.id());
+        }
+    }
+
+    private boolean awaitsClocks(ServerNode server) {
+        ClockWait wait = clockWaits.get(server.id());
+        return wait != null && wait.incarnation == server.node().incarnation()
+                && server.node().clock().nanoTime() < wait.endNanos;
     }
 
     @Override
@@ -312,7 +339,9 @@ final class CoordinatorExpirations implements TimerWatch, IoObserver {
         deadlines.begin(obligation, () -> {
             long dueMs = recorder.isBeyondBudget() ? NEVER : dueEpochMs.getAsLong();
             Leadership leader = dueMs == NEVER ? null : leaderships.coordinator(obligation.subject());
-            return leader != null && skew.minExpiryMs(leader.server().node()) >= dueMs ? leader : null;
+            boolean isDue = leader != null && !awaitsClocks(leader.server())
+                    && skew.minExpiryMs(leader.server().node()) >= dueMs;
+            return isDue ? leader : null;
         }, leader -> 2 * leader.setting(interval) + delayMs.getAsLong());
     }
 

@@ -111,7 +111,9 @@ class BrokerConditionsTest {
     @Test
     void anIgnoredClockJumpIsReported() {
         filled(orders(1));
-        cluster.node(1).machine().clock().setTransientError(Duration.ofHours(16).plusSeconds(1).toNanos());
+        cluster.nodes().forEach(
+                node -> node.machine().clock().setTransientError(Duration.ofHours(16).plusSeconds(1).toNanos()));
+        cluster.runFor(Duration.ofSeconds(5));
         assertOnlyWarning("Retention and expiration are 16 h 0 min behind the wall clock");
     }
 

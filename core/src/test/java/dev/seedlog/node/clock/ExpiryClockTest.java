@@ -1,4 +1,4 @@
-package dev.seedlog.node.shard;
+package dev.seedlog.node.clock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

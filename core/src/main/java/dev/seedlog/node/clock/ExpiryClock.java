@@ -1,4 +1,4 @@
-package dev.seedlog.node.shard;
+package dev.seedlog.node.clock;
 
 import dev.seedlog.base.DurationText;
 import dev.seedlog.base.Nanos;
@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * <p>Each jump is accepted after its own 24 hours, so a host that is suspended every night ignores only the latest
  * suspensions. A jump in the opposite direction is a correction, and cancels the ignored jumps, newest first. A
  * backward jump takes effect immediately, because it only delays deletions; it is remembered only so that its
- * correction is not ignored. An error that is present when the process starts cannot be detected. Each shard has its
- * own instance.
+ * correction is not ignored. An error that is present when the process starts is left to {@link ClusterClock}. Each
+ * shard has its own instance.
  */
 public final class ExpiryClock implements Clock {
 
@@ -53,11 +53,10 @@ public final class ExpiryClock implements Clock {
         timer.startIn(CHECK_INTERVAL_NANOS);
     }
 
-    /** Returns the environment with a protected clock. Only the control loop logs jumps. */
-    public static ShardEnv addTo(ShardEnv env) {
+    /** Protects an event loop's clock. Only the control loop logs jumps. */
+    public static ExpiryClock of(ShardEnv env) {
         Consumer<String> warnings = env.shards().self() == env.shards().controlLoop() ? LOG::warn : warning -> {};
-        return new ShardEnv(new ExpiryClock(env.clock(), env.timers(), warnings), env.timers(), env.random(),
-                env.network(), env.disk(), env.shards(), env.faults(), env.probes());
+        return new ExpiryClock(env.clock(), env.timers(), warnings);
     }
 
     private long offsetMs() {
@@ -96,11 +95,12 @@ public final class ExpiryClock implements Clock {
         jumpedMs = jumps.stream().mapToLong(Jump::sizeMs).sum();
         warnings.accept("The wall clock jumped " + (sizeMs < 0 ? "back" : "forward") + " by "
                 + DurationText.describe(Math.abs(sizeMs)) + ". "
-                + (jumpedMs > 0 ? describeIgnored(jumpedMs) : "Retention and expiration use the new time."));
+                + (jumpedMs > 0 ? describeIgnored(jumpedMs) : "Retention and expiration use the new time.")
+                + " In a cluster, the median of the nodes' clocks takes precedence.");
     }
 
     /** Explains to an operator that this much time is being ignored, and what to do about it. */
-    public static String describeIgnored(long ignoredMs) {
+    static String describeIgnored(long ignoredMs) {
         return "Retention and expiration are " + DurationText.describe(ignoredMs)
                 + " behind the wall clock, because each"
                 + " forward jump is ignored for " + DISTRUST_HOURS + " hours. If the clock is correct, restarting the"
@@ -109,9 +109,14 @@ public final class ExpiryClock implements Clock {
 
     @Override
     public long expiryMillis() {
+        return clock.epochMillis() - ignoredJumpMs();
+    }
+
+    @Override
+    public long ignoredJumpMs() {
         long uncheckedMs = offsetMs() - lastOffsetMs;
         long ignoredMs = jumpedMs + (isLarge(uncheckedMs) ? uncheckedMs : 0);
-        return clock.epochMillis() - (ignoredMs > MAX_TRUSTED_JUMP_MS ? ignoredMs : 0);
+        return ignoredMs > MAX_TRUSTED_JUMP_MS ? ignoredMs : 0;
     }
 
     @Override
