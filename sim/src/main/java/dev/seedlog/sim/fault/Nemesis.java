@@ -96,7 +96,7 @@ public final class Nemesis {
         HostFaults machines = new HostFaults(cluster, site.episodes(), budget, totals);
         cluster.nodes().forEach(server -> nodes.add(NodeFaults.of(server, site, machines, recorder)));
         this.metadataCorruption = new MetadataCorruption(site, cluster, plan, recorder);
-        this.clocks = new ClockFaults(site);
+        this.clocks = new ClockFaults(site, cluster, plan.topology().isMixed(), this::restart);
         this.clientKills = new ClientKills(site, clients.killable());
         this.careless = new CarelessOperator(site, cluster, nodes, machines, recorder);
         this.network = new NetworkFaults(site, cluster, plan, recorder);
@@ -198,7 +198,8 @@ public final class Nemesis {
             case CLOCK_DRIFT -> clocks.drift(machine, random);
             case CLOCK_FORWARD -> cluster.on(machine).map(server -> clocks.forward(server, random))
                     .orElseGet(() -> clocks.forward(machine, random));
-            case CLOCK_BACK -> clocks.back(machine, random);
+            case CLOCK_BACK -> cluster.on(machine).map(server -> clocks.back(server, random))
+                    .orElseGet(() -> clocks.back(machine, random));
             case CLOG -> network.clog(machine, nanos, random);
             case PARTITION -> fault.variant() == 0 && site.nodes().size() > 1 ? site.isolate(machine, nanos)
                     : network.partition(machine, nanos, random);

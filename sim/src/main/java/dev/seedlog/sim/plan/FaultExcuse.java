@@ -62,6 +62,10 @@ public enum FaultExcuse implements Excuse {
             "In a run that may exceed the fault budget, any log may become the last copy. An operator then cuts no"
                     + " batch in two, and leaves a hole only in a partition with one replica, which skips holes.",
             knownIssue("Corruption of the only copy cannot be repaired")),
+    WRONG_CLOCK_IS_OUTVOTED(
+            "A node starts with a clock that is wrong by a month only once in a run, for at most 20 s, while three"
+                    + " nodes serve and none imitates Kafka.",
+            inherent("Only the other nodes' clocks can show that a clock is wrong from the start.")),
     OPERATOR_HELPS_KAFKA_CONTROLLER(
             "An operator restarts a node if a partition has no leader under a Kafka controller, or if its corrupt"
                     + " leader cannot resign.",

@@ -22,7 +22,7 @@ public enum FaultKind {
     CLOCK_DRIFT("clock-drift", Hits.Kind.DRIFTED, Scope.MACHINE, 0),
     /** A wall clock is set forward by up to some hours, or briefly by a month. */
     CLOCK_FORWARD("clock-forward", Hits.Kind.WALL_FORWARD, Scope.MACHINE, 0),
-    /** A wall clock is set back, by up to some hours. */
+    /** A wall clock is set back by up to some hours, or briefly by a month. */
     CLOCK_BACK("clock-back", Hits.Kind.WALL_BACK, Scope.MACHINE, 0),
     /** One direction between a node and a client is blocked briefly. */
     CLOG("clog", Hits.Kind.CLOGGED, Scope.NODE, 4_000),
