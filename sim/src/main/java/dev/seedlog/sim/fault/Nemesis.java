@@ -96,7 +96,7 @@ public final class Nemesis {
         HostFaults machines = new HostFaults(cluster, site.episodes(), budget, totals);
         cluster.nodes().forEach(server -> nodes.add(NodeFaults.of(server, site, machines, recorder)));
         this.metadataCorruption = new MetadataCorruption(site, cluster, plan, recorder);
-        this.clocks = new ClockFaults(site, cluster, plan.topology().isMixed(), this::restart);
+        this.clocks = new ClockFaults(site, cluster, events, plan.topology().isMixed(), this::restart);
         this.clientKills = new ClientKills(site, clients.killable());
         this.careless = new CarelessOperator(site, cluster, nodes, machines, recorder);
         this.network = new NetworkFaults(site, cluster, plan, recorder);
