@@ -11,6 +11,7 @@ import dev.seedlog.metadata.ControllerImage;
 import dev.seedlog.quorum.raft.PeerClocks;
 import dev.seedlog.quorum.raft.PeerClocks.Reading;
 import dev.seedlog.raft.VoterSet;
+import dev.seedlog.wire.frame.Dialect;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -52,6 +53,7 @@ public final class ClockMonitor {
     private final PeerClocks peers;
     private final Consumer<PeerTimes> shards;
     private final Probes probes;
+    private final Dialect dialect;
     private final Timer timer;
     private State state = State.NEW;
     /** The sources of {@link #peerIds}. Most metadata changes affect neither. */
@@ -75,6 +77,7 @@ public final class ClockMonitor {
         this.peers = peers;
         this.shards = shards;
         this.probes = env.probes();
+        this.dialect = Dialect.of(env);
         this.timer = env.timers().create("cluster clock check", this::update);
         peers.whenChanged(this::update);
     }
@@ -92,7 +95,8 @@ public final class ClockMonitor {
                 .forEach(ids::remove);
         cluster.brokers().values().stream().filter(BrokerImage::isSeedlog).map(BrokerImage::id).forEach(ids::add);
         ids.remove(nodeId);
-        peerIds = ids;
+        // A node that imitates Kafka exchanges no clocks, and so has none to wait for.
+        peerIds = dialect == Dialect.SEEDLOG ? ids : new TreeSet<>();
         if (state == State.NEW) {
             start();
         }
