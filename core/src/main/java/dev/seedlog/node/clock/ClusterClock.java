@@ -14,9 +14,9 @@ import java.util.Optional;
  * ignoring, which protects a single node, and clocks that jump together. {@link #clusterMillis} includes those jumps,
  * because a time that was stored without a jump would look too old once the jump is accepted.
  *
- * <p>For example, if node 1 starts 30 days ahead of nodes 2 and 3, both medians on node 1 are the later of the other two
- * clocks. A node whose clock is within {@link #TOLERANCE_MS} of the median uses its own clock, so network delays do not
- * affect the timestamps of a healthy cluster.
+ * <p>For example, if node 1 starts 30 days ahead of nodes 2 and 3, both medians on node 1 are the later of the other
+ * two clocks. A node whose clock is within {@link #TOLERANCE_MS} of the median uses its own clock, so network delays do
+ * not affect the timestamps of a healthy cluster.
  *
  * <p>Each event loop has its own instance, which {@link ClockMonitor} keeps up to date.
  */
