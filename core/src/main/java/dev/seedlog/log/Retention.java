@@ -104,7 +104,7 @@ final class Retention {
             return new LogEvent.DeletedBySize(log.partition, log.offsets.start(), newStart - 1, config.retentionBytes(),
                     remainingBytes);
         }
-        long ageMs = log.context.clock().expiryMillis() - log.segments.get(expired - 1).retentionTimestampMs();
+        long ageMs = log.context.clock().expiryMillis() - log.segments.get(expired - 1).ageStartMs(config.ageBasis());
         return new LogEvent.DeletedByAge(log.partition, log.offsets.start(), newStart - 1, config.retentionMs(), ageMs);
     }
 
@@ -154,7 +154,8 @@ final class Retention {
                 break;
             }
             // A segment expires after retention.ms (log.retention.ms, log.retention.minutes, log.retention.hours).
-            boolean old = config.retentionMs() >= 0 && nowMs - segment.retentionTimestampMs() > config.retentionMs();
+            long ageMs = nowMs - segment.ageStartMs(config.ageBasis());
+            boolean old = config.retentionMs() >= 0 && ageMs > config.retentionMs();
             boolean surplus = surplusBytes >= segment.sizeBytes();
             if (old || surplus) {
                 expired = number + 1;

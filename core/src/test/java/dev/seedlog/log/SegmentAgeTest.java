@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.log.compaction.CompactedLog;
+import dev.seedlog.log.config.AgeBasis;
 import dev.seedlog.log.config.CompactionConfig;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.segment.Segment;
 import dev.seedlog.record.RecordBatch;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SegmentAgeTest {
 
     private static final long RETENTION_MS = 60_000;
+    private static final LogConfig BY_WRITE =
+            LogConfig.DEFAULT.withAgeBasis(AgeBasis.TIMESTAMP_AND_WRITE, AgeBasis.TIMESTAMP_AND_WRITE);
 
     private final MemoryDisk disk = new MemoryDisk();
     private final LogWorld world = LogWorld.on(disk).start();
@@ -64,6 +69,67 @@ class SegmentAgeTest {
             restart();
         }
         assertExpiresAfter(lastWriteMs);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void byDefaultOldRecordsExpireAfterTheLastWrite(boolean restarts) {
+        create(BY_WRITE);
+        append(Batches.at(1));
+        long lastWriteMs = world.nowMs;
+        world.nowMs += RETENTION_MS / 2;
+        if (restarts) {
+            restart();
+        }
+        assertExpiresAfter(lastWriteMs);
+    }
+
+    @Test
+    void byDefaultATimestampAfterTheWriteStillCounts() {
+        create(BY_WRITE);
+        long timestampMs = world.nowMs + RETENTION_MS;
+        append(Batches.at(timestampMs));
+        assertExpiresAfter(timestampMs);
+    }
+
+    @Test
+    void withAnExplicitRetentionTimeOldRecordsNeitherRollNorWait() {
+        create(LogConfig.DEFAULT.withSegmentMs(1_000));
+        backfill(10);
+        assertEquals(1, log.state().segments.size());
+        assertEquals(1, log.applyRetention());
+    }
+
+    @Test
+    void byDefaultABackfillRollsOncePerSegmentTime() {
+        create(BY_WRITE.withSegmentMs(1_000));
+        backfill(9);
+        assertEquals(List.of(0L, 3L, 6L), log.state().segments.all().stream().map(Segment::baseOffset).toList());
+    }
+
+    @Test
+    void restartsDoNotKeepTheSegmentOfABackfillOpen() {
+        create(BY_WRITE.withSegmentMs(1_000));
+        backfill(2);
+        restart();
+        backfill(2);
+        assertEquals(2, log.state().segments.size());
+    }
+
+    @Test
+    void aRestartDoesNotRollASegmentOfCurrentRecords() {
+        create(BY_WRITE);
+        append(Batches.at(world.nowMs));
+        restart();
+        append(Batches.at(world.nowMs));
+        assertEquals(1, log.state().segments.size());
+    }
+
+    private void backfill(int batches) {
+        for (int i = 0; i < batches; i++) {
+            append(Batches.at(1));
+            world.nowMs += 400;
+        }
     }
 
     @Test

@@ -25,8 +25,12 @@ public enum LocalRetentionLimits {
 
     /** The limit of the local log; negative for none. */
     public long limit(TopicConfig config) {
-        long limit = config.getLong(local);
-        return limit == SAME_AS_TOTAL ? config.getLong(total) : limit;
+        return config.getLong(isInherited(config) ? total : local);
+    }
+
+    /** Whether the local log has no limit of its own, so that the topic's total limit applies. */
+    public boolean isInherited(TopicConfig config) {
+        return config.getLong(local) == SAME_AS_TOTAL;
     }
 
     /** The lag after which a closed segment is uploaded; negative if this lag never causes an upload (KIP-1241). */

@@ -20,6 +20,8 @@ public final class TopicConfig {
     /** The configuration that has the values of all other keys; null for a node's defaults. */
     private final @Nullable TopicConfig defaults;
     private final Map<String, Object> values;
+    /** The node's properties, from which its defaults come. */
+    private final Config broker;
 
     /**
      * A long value is only parsed when it is read. Nodes resolve a topic's configuration for each of its partitions,
@@ -37,7 +39,8 @@ public final class TopicConfig {
         }
     }
 
-    private TopicConfig(@Nullable TopicConfig defaults, Map<String, Object> values) {
+    private TopicConfig(@Nullable TopicConfig defaults, Map<String, Object> values, Config broker) {
+        this.broker = broker;
         this.defaults = defaults;
         this.values = values;
     }
@@ -48,7 +51,7 @@ public final class TopicConfig {
         for (ConfigKey key : ConfigDefinition.TOPIC.keys()) {
             values.put(key.name(), inherited(broker, key));
         }
-        TopicConfig config = new TopicConfig(null, values);
+        TopicConfig config = new TopicConfig(null, values, broker);
         if (config.getLong(TopicConfigKeys.RETENTION_MS) == 0) {
             throw new ConfigException("Invalid retention time 0 in log.retention.hours, log.retention.minutes or"
                     + " log.retention.ms: it must be at least 1, or -1 for no limit");
@@ -91,7 +94,7 @@ public final class TopicConfig {
             UnparsedValue value = new UnparsedValue(name, text, onIgnored);
             own.put(name, text != null && text.length() > ConfigKey.MAX_SCALAR_LENGTH ? value : value.tryParse());
         });
-        return new TopicConfig(this, own);
+        return new TopicConfig(this, own, broker);
     }
 
     /** Parses the long values that {@link #withValid} has deferred, so that invalid values are reported. */
@@ -117,6 +120,15 @@ public final class TopicConfig {
     public @Nullable Object value(ConfigKey key) {
         Object own = ownValue(key.name());
         return own != null || defaults == null ? own : defaults.value(key);
+    }
+
+    /** Whether the topic or the broker sets a value, even one that equals the built-in default. */
+    public boolean isSet(ConfigKey key) {
+        if (defaults != null) {
+            return ownValue(key.name()) != null || defaults.isSet(key);
+        }
+        return key.synonyms().stream().map(synonym -> ConfigDefinition.BROKER.key(synonym.name()))
+                .anyMatch(broker::isSet);
     }
 
     /** The effective value of an integer key of any size. */

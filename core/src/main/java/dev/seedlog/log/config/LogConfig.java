@@ -20,6 +20,8 @@ public final class LogConfig implements Cloneable {
     private int indexIntervalBytes = 4_096;
     private long retentionMs = 7 * DAY_MS;
     private long retentionBytes = -1;
+    private AgeBasis ageBasis = AgeBasis.TIMESTAMP;
+    private AgeBasis localAgeBasis = AgeBasis.TIMESTAMP;
     private long fileDeleteDelayMs = 60_000;
     private long flushMessages = Long.MAX_VALUE;
     private long flushMs = Long.MAX_VALUE;
@@ -112,6 +114,32 @@ public final class LogConfig implements Cloneable {
             copy.retentionMs = milliseconds;
             copy.retentionBytes = bytes;
         });
+    }
+
+    /** The time from which {@link #retentionMs()} counts. */
+    public AgeBasis ageBasis() {
+        return ageBasis;
+    }
+
+    /** The time from which {@link TieringConfig#localRetentionMs()} counts. */
+    public AgeBasis localAgeBasis() {
+        return localAgeBasis;
+    }
+
+    /** Returns a copy with the given {@link #ageBasis()} and {@link #localAgeBasis()}. */
+    public LogConfig withAgeBasis(AgeBasis total, AgeBasis local) {
+        return with(copy -> {
+            copy.ageBasis = total;
+            copy.localAgeBasis = local;
+        });
+    }
+
+    /**
+     * Whether {@link #segmentMs()} also limits the time span of a segment's writes. If each write postpones a segment's
+     * expiration, records whose timestamps do not advance would otherwise keep all earlier records in the segment.
+     */
+    public boolean rollsByWriteTime() {
+        return deletes && ageBasis == AgeBasis.TIMESTAMP_AND_WRITE;
     }
 
     /** {@code file.delete.delay.ms}: how long the files of a deleted segment are kept. */

@@ -6,6 +6,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
+import dev.seedlog.log.config.AgeBasis;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
@@ -41,6 +42,8 @@ public final class Segment {
     private String logEnding;
     /** When this process created or opened the segment. */
     private long createdMs;
+    /** The time of the write at position 0; negative if this process has not made that write. */
+    private long firstWriteMs = -1;
     private long lastWriteMs;
     private int sizeBytes;
     /** Until this time, the file is assumed to have {@link #sizeBytes}. */
@@ -227,8 +230,11 @@ public final class Segment {
             }
             throw e;
         }
-        sizeBytes += lengthBytes;
         lastWriteMs = context.clock().clusterMillis();
+        if (sizeBytes == 0) {
+            firstWriteMs = lastWriteMs;
+        }
+        sizeBytes += lengthBytes;
         if (lastWriteMs != context.clock().epochMillis()) {
             // The operating system has stored the time of a wrong clock, which a restart would read.
             context.disk().setLastModifiedMs(path(), lastWriteMs);
@@ -277,7 +283,7 @@ public final class Segment {
         if (isFull || context.faults().at("log.roll")) {
             return true;
         }
-        boolean isTooOld = sizeBytes > 0 && waitedMs(timestampMs) > config.segmentMs() - rollJitterMs;
+        boolean isTooOld = sizeBytes > 0 && spanMs(config, timestampMs) > config.segmentMs() - rollJitterMs;
         return isTooOld || indexes.isFull();
     }
 
@@ -286,9 +292,17 @@ public final class Segment {
         return context.rolls().hasSpace() && context.segments().admitsRoll(sizeBytes, segmentsOfLog);
     }
 
-    private long waitedMs(long timestampMs) {
+    /** The time that the segment would span with a batch of this timestamp. */
+    private long spanMs(LogConfig config, long timestampMs) {
         long first = firstBatchTimestampMs();
-        return first >= 0 ? timestampMs - first : context.clock().clusterMillis() - createdMs;
+        long timestampSpanMs = first >= 0 ? timestampMs - first : context.clock().clusterMillis() - createdMs;
+        if (!config.rollsByWriteTime()) {
+            return timestampSpanMs;
+        }
+        // No file stores the time of the first write, so the first timestamp replaces that time after a restart. A
+        // segment of old records then rolls early, once, whereas the time of the restart could postpone every roll.
+        long writeSpanMs = context.clock().clusterMillis() - (firstWriteMs >= 0 ? firstWriteMs : first);
+        return Math.max(timestampSpanMs, writeSpanMs);
     }
 
     /** The largest timestamp of the first batch; negative if there is none. */
@@ -564,13 +578,18 @@ public final class Segment {
     }
 
     /**
-     * The time from which the segment ages. As in Kafka, this is the largest record timestamp, or the last write if no
-     * record has a timestamp. Corruption may hide the largest timestamp, so a corrupt segment ages from the later of
-     * the two.
+     * The timestamp by which the segment ages. As in Kafka, this is the largest record timestamp, or the last write if
+     * no record has a timestamp. Corruption may hide the largest timestamp, so a corrupt segment ages from the later
+     * of the two.
      */
     public long retentionTimestampMs() {
         boolean isTimestampKnown = maxTimestampMs() >= 0 && corruption.ranges().isEmpty();
         return isTimestampKnown ? maxTimestampMs() : Math.max(maxTimestampMs(), lastWriteMs);
+    }
+
+    /** The time from which a retention time with this basis counts. */
+    public long ageStartMs(AgeBasis basis) {
+        return basis.startMs(retentionTimestampMs(), lastWriteMs);
     }
 
     /** The wall clock time of the last write. After a restart, this is the file's modification time. */

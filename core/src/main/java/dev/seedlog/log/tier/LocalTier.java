@@ -37,8 +37,9 @@ public final class LocalTier {
      * A segment, or the remainder of a segment after a given offset.
      *
      * @param timestampMs the timestamp from which the segment's age is measured
+     * @param writeMs the time of the segment's last write or upload
      */
-    public record Part(long endOffset, long sizeBytes, long timestampMs) {
+    public record Part(long endOffset, long sizeBytes, long timestampMs, long writeMs) {
     }
 
     public LocalTier(PartitionLog log) {
@@ -58,7 +59,7 @@ public final class LocalTier {
                 && segments.get(number + 1).baseOffset() <= maxEndOffset; number++) {
             Segment segment = segments.get(number);
             parts.add(new Part(segments.get(number + 1).baseOffset(), bytesFrom(segment, fromOffset),
-                    segment.retentionTimestampMs()));
+                    segment.retentionTimestampMs(), segment.lastWriteMs()));
         }
         return parts;
     }
@@ -154,7 +155,7 @@ public final class LocalTier {
         for (; count < segments.size(); count++) {
             Segment segment = segments.get(count);
             // A timestamp in the future must not keep an uploaded segment on the disk (KAFKA-20609).
-            long ageMs = nowMs - Math.min(segment.retentionTimestampMs(), segment.lastWriteMs());
+            long ageMs = nowMs - Math.min(segment.ageStartMs(state.config().localAgeBasis()), segment.lastWriteMs());
             boolean isOld = config.localRetentionMs() >= 0 && ageMs > config.localRetentionMs();
             if (!isOld && surplusBytes < segment.sizeBytes()) {
                 break;

@@ -16,8 +16,6 @@ import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ListOffsetsRequest;
 import dev.seedlog.wire.message.ListOffsetsResponse;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -77,20 +75,15 @@ record CurrentReplicas(BrokerRequests brokers, TopicPartition name, Uuid topicId
     }
 
     /** Asks the leader for the topic's effective settings, which include the leader's static defaults. */
-    void describeConfigs(Consumer<Map<String, String>> done, Consumer<ErrorCode> failed) {
+    void describeConfigs(Consumer<List<DescribeConfigsResponse.DescribeConfigsResourceResult>> done,
+            Consumer<ErrorCode> failed) {
         var topic = DescribeConfigsRequest.DescribeConfigsResource.builder().resourceType(ConfigResource.TOPIC)
                 .resourceName(name.topic()).configurationKeys(null).build();
         brokers.send(partition.leader(), Api.DESCRIBE_CONFIGS, CONFIGS_VERSION,
                 DescribeConfigsRequest.builder().resources(List.of(topic)).build(), DescribeConfigsResponse::read,
                 TIMEOUT_MS, Reply.of(response -> deliver(response.results().stream(), result -> result.errorCode(),
-                        result -> done.accept(valuesOf(result)), failed),
+                        result -> done.accept(result.configs()), failed),
                         rejection -> failed.accept(rejection.error())));
-    }
-
-    private static Map<String, String> valuesOf(DescribeConfigsResponse.DescribeConfigsResult result) {
-        Map<String, String> values = new TreeMap<>();
-        result.configs().forEach(each -> values.put(each.name(), String.valueOf(each.value())));
-        return values;
     }
 
     private static <T> void deliver(Stream<T> results, Function<T, Short> errorCode, Consumer<T> done,

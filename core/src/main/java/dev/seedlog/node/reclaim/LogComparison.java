@@ -12,8 +12,9 @@ import org.agrona.collections.LongHashSet;
  * <ul>
  *   <li><b>Present.</b> The leader has a batch with the same offsets, leader epoch and checksum.
  *   <li><b>Deleted.</b> The batch is below the leader's log start offset, and retention allows its deletion: the batch
- *       is older than {@code retention.ms}, or the leader has {@code retention.bytes} of later batches. The log start
- *       offset alone proves nothing, because it also advances when a leader loses its first segments.
+ *       is older than {@code retention.ms} by the log's {@link LogConfig#ageBasis}, or the leader has
+ *       {@code retention.bytes} of later batches. The log start offset alone proves nothing, because it also advances
+ *       when a leader loses its first segments.
  *   <li><b>Compacted.</b> The leader has a later committed record for each missing key. A gap alone proves nothing,
  *       because discarding corrupt records also leaves a gap. A transaction marker may be missing once the leader has
  *       no records of that transaction. The missing record and the later record must both be older than
@@ -54,10 +55,12 @@ final class LogComparison {
         return reliesOnCleanup;
     }
 
-    void onBelowLogStart(RecordBatch local) {
+    /** {@code writeMs} is the time of the last write to the batch's segment in the quarantined log. */
+    void onBelowLogStart(RecordBatch local, long writeMs) {
         reliesOnCleanup = true;
         laterBytes = 0;
-        boolean isExpired = local.maxTimestamp() >= 0 && local.maxTimestamp() < expiredBeforeMs;
+        long ageStartMs = settings.ageBasis().startMs(local.maxTimestamp(), writeMs);
+        boolean isExpired = ageStartMs >= 0 && ageStartMs < expiredBeforeMs;
         if (!isExpired && unconfirmedOffset == NONE) {
             unconfirmedOffset = local.baseOffset();
             if (retentionBytes < 0) {

@@ -122,7 +122,7 @@ final class LogVerification {
                 local.load(this::onRead);
                 return;
             } else if (own != null && own.nextOffset() <= leaderStartOffset) {
-                comparison.onBelowLogStart(own);
+                comparison.onBelowLogStart(own, local.lastWriteMs());
                 local.advance();
             } else if (leader != null) {
                 merge(own, leader);

@@ -31,6 +31,7 @@ final class QuarantinedLogReader {
     private boolean isPrefetched;
     private @Nullable DiskException prefetchFailure;
     private long endOffset;
+    private long lastWriteMs;
 
     QuarantinedLogReader(Disk disk, String directory, HeapReservation reservation) {
         this.batches = new BatchBuffer("the quarantined log", reservation);
@@ -57,6 +58,11 @@ final class QuarantinedLogReader {
     /** The offset up to which the log has been read. */
     long endOffset() {
         return endOffset;
+    }
+
+    /** The time of the last write to the segment of the current batch. */
+    long lastWriteMs() {
+        return lastWriteMs;
     }
 
     void advance() {
@@ -104,6 +110,7 @@ final class QuarantinedLogReader {
 
     private void read(DiskFile file, int lengthBytes) {
         isPrefetched = false;
+        lastWriteMs = disk.lastModifiedMs(file.path());
         batches.begin(file.read(position, batches.reserve(lengthBytes), 0, lengthBytes));
         RecordBatch first = batches.current();
         if (first == null) {

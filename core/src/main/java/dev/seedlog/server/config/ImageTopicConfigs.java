@@ -9,6 +9,7 @@ import dev.seedlog.base.config.LocalRetentionLimits;
 import dev.seedlog.base.config.TopicConfig;
 import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.base.config.node.NodeConfig;
+import dev.seedlog.log.config.AgeBasis;
 import dev.seedlog.log.config.CompactionConfig;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.config.TieringConfig;
@@ -85,6 +86,8 @@ public final class ImageTopicConfigs implements TopicConfigs {
 
     private LogConfig logOf(String topic, TopicConfig config) {
         List<String> cleanup = config.getList(TopicConfigKeys.CLEANUP_POLICY);
+        AgeBasis ageBasis =
+                config.isSet(TopicConfigKeys.RETENTION_MS) ? AgeBasis.TIMESTAMP : AgeBasis.TIMESTAMP_AND_WRITE;
         return LogConfig.DEFAULT
                 .withSegmentBytes(segmentBytes(config))
                 .withSegmentMs(config.getLong(TopicConfigKeys.SEGMENT_MS))
@@ -93,6 +96,7 @@ public final class ImageTopicConfigs implements TopicConfigs {
                 .withIndexIntervalBytes(config.getInt(TopicConfigKeys.INDEX_INTERVAL_BYTES))
                 .withRetention(config.getLong(TopicConfigKeys.RETENTION_MS),
                         config.getLong(TopicConfigKeys.RETENTION_BYTES))
+                .withAgeBasis(ageBasis, LocalRetentionLimits.TIME.isInherited(config) ? ageBasis : AgeBasis.TIMESTAMP)
                 .withFileDeleteDelayMs(config.getLong(TopicConfigKeys.FILE_DELETE_DELAY_MS))
                 .withFlush(config.getLong(TopicConfigKeys.FLUSH_MESSAGES), config.getLong(TopicConfigKeys.FLUSH_MS))
                 .withCleanupPolicy(cleanup.contains("delete"), cleanup.contains("compact"))

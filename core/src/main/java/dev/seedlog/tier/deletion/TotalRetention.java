@@ -24,16 +24,17 @@ public record TotalRetention(long startOffset, String reason) {
             long localBytes,
             long nowMs) {
         List<LocalTier.Part> parts = new ArrayList<>();
-        uploaded.all().forEach(segment -> parts
-                .add(new LocalTier.Part(segment.endOffset(), segment.sizeBytes(), segment.retentionTimestampMs())));
+        uploaded.all().forEach(segment -> parts.add(new LocalTier.Part(segment.endOffset(), segment.sizeBytes(),
+                segment.retentionTimestampMs(), segment.uploadedMs())));
         parts.addAll(closed);
         long surplusBytes =
                 config.retentionBytes() < 0 ? -1 : uploaded.sizeBytes() + localBytes - config.retentionBytes();
         TotalRetention result = new TotalRetention(uploaded.startOffset(), "");
         for (LocalTier.Part part : config.deletes() ? parts : List.<LocalTier.Part>of()) {
+            long ageMs = nowMs - config.ageBasis().startMs(part.timestampMs(), part.writeMs());
             if (surplusBytes >= part.sizeBytes()) {
                 result = new TotalRetention(part.endOffset(), "retention.bytes=" + config.retentionBytes());
-            } else if (config.retentionMs() >= 0 && nowMs - part.timestampMs() > config.retentionMs()) {
+            } else if (config.retentionMs() >= 0 && ageMs > config.retentionMs()) {
                 result = new TotalRetention(part.endOffset(), "retention.ms=" + config.retentionMs());
             } else {
                 break;

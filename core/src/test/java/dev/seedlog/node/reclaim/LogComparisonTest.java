@@ -7,14 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.compaction.MissingKeys;
+import dev.seedlog.log.config.AgeBasis;
 import dev.seedlog.log.config.CompactionConfig;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.metadata.ConfigSource;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.ControlRecordType;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -83,7 +88,36 @@ class LogComparisonTest {
 
     @Test
     void anUnexpiredBatchFailsImmediatelyWithoutASizeLimit() {
-        assertThrows(UnverifiedLogException.class, () -> comparison.onBelowLogStart(batch(0, "a", 0)));
+        assertThrows(UnverifiedLogException.class, () -> comparison.onBelowLogStart(batch(0, "a", 0), 0));
+    }
+
+    @Test
+    void theDefaultRetentionDoesNotExplainTheDeletionOfARecentBackfill() {
+        RecordBatch old = batch(0, "a", 0);
+        withRetention(AgeBasis.TIMESTAMP).onBelowLogStart(old, 900);
+        withRetention(AgeBasis.TIMESTAMP_AND_WRITE).onBelowLogStart(old, 899);
+        assertThrows(UnverifiedLogException.class,
+                () -> withRetention(AgeBasis.TIMESTAMP_AND_WRITE).onBelowLogStart(old, 900));
+    }
+
+    @Test
+    void aRetentionTimeThatOnlyThisBrokerSetsDoesNotMatchTheLeader() {
+        assertFalse(withRetention(AgeBasis.TIMESTAMP).settings().matches(described(ConfigSource.DEFAULT)));
+        assertTrue(withRetention(AgeBasis.TIMESTAMP).settings().matches(described(ConfigSource.STATIC_BROKER)));
+        assertTrue(withRetention(AgeBasis.TIMESTAMP_AND_WRITE).settings().matches(described(ConfigSource.DEFAULT)));
+    }
+
+    private static List<DescribeConfigsResourceResult> described(ConfigSource source) {
+        return Map.of("cleanup.policy", "delete", "retention.ms", "100", "retention.bytes", "-1",
+                "min.compaction.lag.ms", "0").entrySet().stream()
+                .map(each -> DescribeConfigsResourceResult.builder().name(each.getKey()).value(each.getValue())
+                        .configSource(source.id()).build())
+                .toList();
+    }
+
+    private LogComparison withRetention(AgeBasis basis) {
+        return new LogComparison(LogConfig.DEFAULT.withRetention(100, -1).withAgeBasis(basis, basis), 1_000,
+                new MissingKeys(codecs, new SeededRandom(1), 10));
     }
 
     private LogComparison withLag() {

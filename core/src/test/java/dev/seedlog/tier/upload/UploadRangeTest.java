@@ -20,7 +20,7 @@ class UploadRangeTest {
     /** So many closed segments of ten records, after an offset. */
     private static List<LocalTier.Part> closed(long baseOffset, int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(number -> new LocalTier.Part(baseOffset + 10L * number, SEGMENT_BYTES, 0)).toList();
+                .mapToObj(number -> new LocalTier.Part(baseOffset + 10L * number, SEGMENT_BYTES, 0, 0)).toList();
     }
 
     @Test

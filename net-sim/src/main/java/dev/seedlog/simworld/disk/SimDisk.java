@@ -303,6 +303,11 @@ public final class SimDisk {
         return file.bytes(position, (int) file.size() - position);
     }
 
+    /** The time of the last change of a file, on its host's wall clock. */
+    public long lastModifiedMs(String path) {
+        return file(path).lastModifiedMs();
+    }
+
     /** The content of a file without injected corruption. */
     public byte[] soundContent(String path) {
         return file(path).soundBytes();

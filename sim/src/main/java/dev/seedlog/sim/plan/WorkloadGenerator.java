@@ -107,7 +107,11 @@ public final class WorkloadGenerator {
             configs.put("max.compaction.lag.ms", String.valueOf(pick(1_000, 30_000)));
             generateCompactionVariants(random.fork("compaction of " + name), configs);
         } else {
-            configs.put("retention.ms", String.valueOf(pick(-1, 5_000, 20_000)));
+            int retentionMs = pick(-1, 5_000, 20_000);
+            // The default also outlasts a run, although the records of such a topic are old (TopicPlan.isBackfilled).
+            if (retentionMs >= 0 || random.fork("retention of " + name).nextInt(4) == 0) {
+                configs.put("retention.ms", String.valueOf(retentionMs));
+            }
             configs.put("retention.bytes", String.valueOf(pick(-1, 2_000, 20_000)));
         }
         if (chance(70) || kind != TopicPlan.Kind.KEPT) {

@@ -196,6 +196,11 @@ public final class ReplicaWatch implements LogObserver {
         return skew.maxClockMs();
     }
 
+    /** How long ago a write at the start of the run may seem to a node. */
+    long maxWriteAgeMs() {
+        return skew.timeOfAge(0);
+    }
+
     /** Checks that a broker has all committed records of a partition, unless records may be lost. */
     public void checkComplete(ServerNode server, Uuid topicId, TopicPartition partition) {
         ReplicaLog content = server.log(partition);

@@ -18,8 +18,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that retention deletes a segment only if all its records are older than {@code retention.ms}, or if the
  * segments after it total at least {@code retention.bytes}.
+ *
+ * @param waitsForWrite whether no retention time is set, so that the last write must be as old as the records
  */
-record RetentionCheck(String policy, long retentionMs, long retentionBytes, long deleteRetentionMs) {
+record RetentionCheck(String policy, long retentionMs, boolean waitsForWrite, long retentionBytes,
+        long deleteRetentionMs) {
 
     private static final String WEEK_HOURS = "168";
     private static final String DAY_MS = "86400000";
@@ -35,6 +38,8 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
         return new RetentionCheck(
                 config.getOrDefault("cleanup.policy", broker.apply("log.cleanup.policy", "delete")),
                 retentionMs.isEmpty() ? coarseRetentionMs(broker) : number(retentionMs),
+                retentionMs.isEmpty() && broker.apply("log.retention.minutes", "").isEmpty()
+                        && broker.apply("log.retention.hours", "").isEmpty(),
                 number(
                         config.getOrDefault("retention.bytes", broker.apply("log.retention.bytes", "-1"))),
                 number(config.getOrDefault("delete.retention.ms",
@@ -64,12 +69,12 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
         long bytesBehind = 0;
         long endOffset = Long.MAX_VALUE;
         for (int i = segments.size() - 1; i >= 0 && endOffset > before; i--) {
-            byte[] content = node.disk().soundContent(directory + "/" + segments.get(i));
+            String path = directory + "/" + segments.get(i);
             boolean isSurplus = retentionBytes >= 0 && bytesBehind >= retentionBytes;
-            if (endOffset <= start && !isSurplus && !isExpired(content, nowMs)) {
+            if (endOffset <= start && !isSurplus && !isExpired(node, path, nowMs)) {
                 return tooEarly("segment", endOffset, bytesBehind);
             }
-            bytesBehind += content.length;
+            bytesBehind += node.disk().soundContent(path).length;
             endOffset = LogFileNames.offsetOf(segments.get(i));
         }
         return null;
@@ -79,13 +84,16 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
      * Describes why a tiered partition must not drop its oldest batches; null if it may.
      *
      * @param keptBytes the size of the batches after them, each counted once
+     * @param maxWriteAgeMs how long ago any write or upload of the run may seem to a node
      */
-    @Nullable String violation(Collection<UploadedPartition.Batch> dropped, long keptBytes, long nowMs) {
+    @Nullable String violation(Collection<UploadedPartition.Batch> dropped, long keptBytes, long nowMs,
+            long maxWriteAgeMs) {
         long bytesBehind = keptBytes + dropped.stream().mapToLong(UploadedPartition.Batch::sizeBytes).sum();
         for (UploadedPartition.Batch batch : dropped) {
             bytesBehind -= batch.sizeBytes();
             boolean isSurplus = retentionBytes >= 0 && bytesBehind >= retentionBytes;
-            boolean isExpired = retentionMs >= 0 && nowMs - batch.maxTimestampMs() > retentionMs;
+            boolean isExpired = retentionMs >= 0 && nowMs - batch.maxTimestampMs() > retentionMs
+                    && (!waitsForWrite || maxWriteAgeMs > retentionMs);
             if (!policy.contains("delete") || (!isSurplus && !isExpired)) {
                 return tooEarly("batch", batch.endOffset(), bytesBehind);
             }
@@ -99,10 +107,11 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
         if (!policy.contains("delete") || segments.isEmpty()) {
             return false;
         }
-        byte[] oldest = node.disk().soundContent(directory + "/" + segments.get(0));
+        String oldest = directory + "/" + segments.get(0);
         boolean isSurplus = retentionBytes >= 0 && segments.size() > 1 && segments.stream().skip(1)
                 .mapToLong(name -> node.disk().soundContent(directory + "/" + name).length).sum() >= retentionBytes;
-        return isSurplus || (isExpired(oldest, nowMs) && !ReplicaLog.of(oldest).records().isEmpty());
+        return isSurplus || (isExpired(node, oldest, nowMs)
+                && !ReplicaLog.of(node.disk().soundContent(oldest)).records().isEmpty());
     }
 
     /** Whether a quarantined file may be deleted because of its age. Corrupt batches have no age. */
@@ -127,8 +136,10 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
                 + " ms, though only " + bytesBehind + " bytes follow it";
     }
 
-    private boolean isExpired(byte[] segment, long nowMs) {
-        boolean expired = retentionMs >= 0;
+    private boolean isExpired(SimNode node, String path, long nowMs) {
+        byte[] segment = node.disk().soundContent(path);
+        boolean isWriteOld = segment.length == 0 || nowMs - node.disk().lastModifiedMs(path) > retentionMs;
+        boolean expired = retentionMs >= 0 && (!waitsForWrite || isWriteOld);
         for (BatchCursor cursor = ReplicaLog.batches(segment); cursor.next() == BatchCursor.Step.BATCH;) {
             // Compaction may keep a batch header, with its timestamp, after it has removed the records.
             expired &= cursor.batch().recordCount() == 0 || nowMs - cursor.batch().maxTimestamp() > retentionMs;

@@ -253,7 +253,8 @@ public final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         long nowMs = replicas.maxClockMs();
         long uncommittedBytes = uncommittedBytes(writer, topic, next, uploaded);
         List<String> violations = replicas.retentionsOf(topic.name(), writer).map(check -> check.violation(
-                uploaded.batches.subMap(fromOffset, startOffset).values(), bytesBehind + uncommittedBytes, nowMs))
+                uploaded.batches.subMap(fromOffset, startOffset).values(), bytesBehind + uncommittedBytes, nowMs,
+                replicas.maxWriteAgeMs()))
                 .toList();
         if (!violations.contains(null)) {
             broken("deleted-too-early", Scope.of(partition).at(fromOffset),

@@ -10,6 +10,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RecordBytes;
 import dev.seedlog.sim.workload.history.Values;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,9 +20,11 @@ public record BatchGenerator(Workload workload, ProducerPlan plan, RandomSource 
     /** One batch in this many consists of tombstones, if the topic is compacted. */
     private static final int TOMBSTONES_ONE_IN = 8;
     private static final int KEYS = 12;
+    private static final long BACKFILL_AGE_MS = Duration.ofDays(8).toMillis();
 
     /** Generates a batch of consecutive {@link Values}, or of tombstones that have those values in a header. */
-    public ProducerBatch batch(TopicPartition partition, long firstValue, long timestampMs) {
+    public ProducerBatch batch(TopicPartition partition, long firstValue, long nowMs) {
+        long timestampMs = workload.topic(partition.topic()).isBackfilled() ? nowMs - BACKFILL_AGE_MS : nowMs;
         Compression compression = plan.compressions().get(random.nextInt(plan.compressions().size()));
         int count = 1 + random.nextInt(plan.sizes().maxRecords());
         boolean compacted = workload.topic(partition.topic()).compacted();

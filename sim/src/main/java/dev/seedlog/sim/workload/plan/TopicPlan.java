@@ -73,6 +73,11 @@ public record TopicPlan(String name, int partitions, Map<String, String> configs
                 || kind == Kind.SHRINKING_TRANSACTIONAL || kind == Kind.CHURNED_TRANSACTIONAL;
     }
 
+    /** Whether producers write records whose timestamps are older than the default retention time, which it has. */
+    public boolean isBackfilled() {
+        return kind == Kind.SHRINKING && !configs.containsKey("retention.ms");
+    }
+
     /** Whether DeleteRecords requests may remove its oldest records. */
     public boolean shrinks() {
         return kind == Kind.SHRINKING || kind == Kind.SHRINKING_TRANSACTIONAL;

@@ -375,7 +375,8 @@ class StoredStateBudgetsTest extends SingleNodeTest {
 
     @Test
     void oneRequestCannotRollAllSegmentsAtOnce() {
-        createTopic("t", 20, "segment.ms", "1");
+        // With an explicit retention time, only the timestamps cause rolls.
+        createTopic("t", 20, "segment.ms", "1", "retention.ms", "-1");
         assertEquals(20, segmentsAfterProduce(20, DataPath.NOW));
         assertEquals(36, segmentsAfterProduce(20, DataPath.NOW + 10));
         assertEquals(40, segmentsAfterProduce(20, DataPath.NOW + 10), "the others roll with their next batch");
