@@ -9,8 +9,11 @@ package dev.seedlog.group;
  * @param maxSize {@code group.max.size}
  * @param offsetMetadataMaxBytes {@code offset.metadata.max.bytes}
  * @param offsetsRetentionMs {@code offsets.retention.minutes} in milliseconds
+ * @param extendsOffsetsRetention whether {@code offsets.retention.minutes} is unset, so that an idle offset stays for
+ *     its topic's retention time in addition
  * @param offsetsRetentionCheckIntervalMs {@code offsets.retention.check.interval.ms}
  */
 public record GroupConfig(int minSessionTimeoutMs, int maxSessionTimeoutMs, int initialRebalanceDelayMs, int maxSize,
-        int offsetMetadataMaxBytes, long offsetsRetentionMs, long offsetsRetentionCheckIntervalMs) {
+        int offsetMetadataMaxBytes, long offsetsRetentionMs, boolean extendsOffsetsRetention,
+        long offsetsRetentionCheckIntervalMs) {
 }

@@ -11,6 +11,8 @@ import dev.seedlog.env.RandomSource;
  * @param probes receives rebalance events
  * @param topics tracks topic metadata changes on the shard
  * @param settings the settings that can change while the node runs
+ * @param retention the retention times of topics
  */
-public record GroupEnv(RandomSource random, Probes probes, TopicTracker topics, DynamicGroupConfig settings) {
+public record GroupEnv(RandomSource random, Probes probes, TopicTracker topics, DynamicGroupConfig settings,
+        TopicRetention retention) {
 }

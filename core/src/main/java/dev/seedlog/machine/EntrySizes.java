@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the estimated heap usage of each entry (a group or a transactional id) in one coordinator partition, and
- * charges it to a {@link UserBudget}. An entry is charged to the user who most recently increased its size.
+ * charges it to a {@link UserBudget}. An entry is charged to the user who most recently increased its size, except for
+ * the part that is {@linkplain ReclaimableState reclaimable}.
  */
 public final class EntrySizes {
     /** Holds the entries without a user that grow by requests of brokers, which do not name their client. */
@@ -24,8 +25,10 @@ public final class EntrySizes {
 
     /** The size of an entry and, if known, the user who is charged for it. */
     private static final class Entry {
+        /** The size without the reclaimable part. */
         private long sizeBytes;
         private @Nullable String user;
+        private ReclaimableState.@Nullable Part reclaimable;
     }
 
     public EntrySizes(UserBudget budget) {
@@ -44,8 +47,34 @@ public final class EntrySizes {
             byId.put(id, entry);
         }
         resize(entry, changeBytes);
-        if (entry.sizeBytes == 0) {
+        if (entry.sizeBytes < 0 && entry.reclaimable != null) {
+            // The deletion has reached the reclaimable part, which shrinks to what is left of the entry.
+            setReclaimable(id, entry.reclaimable.sizeBytes(), entry.reclaimable.idleSinceMs());
+        }
+        if (entry.sizeBytes == 0 && entry.reclaimable == null) {
             byId.remove(id);
+        }
+    }
+
+    /** Replaces the reclaimable part of an entry. The size is 0 if there is none, and is limited to the entry's. */
+    public void setReclaimable(String id, long sizeBytes, long idleSinceMs) {
+        Entry entry = byId.get(id);
+        if (entry == null) {
+            return;
+        }
+        removeReclaimable(entry);
+        long partBytes = Math.min(sizeBytes, entry.sizeBytes);
+        if (partBytes > 0) {
+            resize(entry, -partBytes);
+            entry.reclaimable = budget.reclaimable().add(id, partBytes, idleSinceMs);
+        }
+    }
+
+    private void removeReclaimable(Entry entry) {
+        if (entry.reclaimable != null) {
+            budget.reclaimable().remove(entry.reclaimable);
+            resize(entry, entry.reclaimable.sizeBytes());
+            entry.reclaimable = null;
         }
     }
 
@@ -106,13 +135,14 @@ public final class EntrySizes {
         budget.charge(user, entry.sizeBytes);
     }
 
-    /** The size of all entries. */
+    /** The size of all entries, without their reclaimable parts. */
     public long totalBytes() {
         return totalBytes;
     }
 
     /** Removes all entries. */
     public void clear() {
+        byId.values().forEach(this::removeReclaimable);
         byId.values().forEach(entry -> resize(entry, -entry.sizeBytes));
         byId.clear();
         promisedBytes = Long.MAX_VALUE;

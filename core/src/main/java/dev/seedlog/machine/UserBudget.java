@@ -24,6 +24,9 @@ import java.util.function.LongSupplier;
  * has a margin, a small amount of extra memory that other partitions cannot consume. A newly loaded partition gets a
  * full margin. From then on, the partition is guaranteed the capacity that was left after it last grew, up to one full
  * margin.
+ *
+ * <p>{@link ReclaimableState} counts toward none of these limits. It may fill the memory that an admitted request
+ * leaves free, except for a headroom. So it is gone before a growing user is rejected.
  */
 public final class UserBudget {
     /** New entries of one user stop at four fifths of the limit. */
@@ -41,11 +44,15 @@ public final class UserBudget {
     private static final long MIN_MARGIN_BYTES = 8_192;
     /** Failovers renew the margins. They shrink at this multiple of the limit, and end at that of the setting. */
     private static final int MAX_LIMITS_WITH_MARGINS = 2;
+    /** Reclaimable state leaves this part of the limit free, because requests continue while it is being deleted. */
+    private static final int HEADROOM_PART = 16;
 
     private final StateBudget budget;
     private final LongSupplier totalBytes;
     private final IntSupplier topicPartitions;
     private final Map<String, Long> bytesByUser = new LinkedHashMap<>();
+    private final ReclaimableState reclaimable = new ReclaimableState();
+    /** The size of all entries, without their reclaimable parts. */
     private long usedBytes;
     private long ownedBytes;
     private int partitions;
@@ -65,9 +72,13 @@ public final class UserBudget {
         partitions = count;
     }
 
-    /** The size of all entries on this shard. */
+    /** The size of all entries on this shard, including their reclaimable parts. */
     public long usedBytes() {
-        return usedBytes;
+        return usedBytes + reclaimable.totalBytes();
+    }
+
+    ReclaimableState reclaimable() {
+        return reclaimable;
     }
 
     /** The limit that each partition adds. */
@@ -117,6 +128,9 @@ public final class UserBudget {
             throw budget.rejection(usedBytes, limitBytes, growth.bytes(),
                     " " + user + " uses " + heldBytes + ", and the rest is reserved for users with lower usage.");
         }
+        double neededFreeBytes = (heldBytes + growth.bytes()) / (multiple * ownedPart);
+        double spareBytes = limitBytes - limitBytes / HEADROOM_PART - usedBytes - growth.bytes() - neededFreeBytes;
+        reclaimable.shrinkTo((long) Math.max(0, spareBytes));
         return partitionBytes + growth.bytes() + (long) freeBytes;
     }
 

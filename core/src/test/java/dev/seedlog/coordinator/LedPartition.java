@@ -83,7 +83,7 @@ final class LedPartition {
     LedPartition(CoordinatorLogSettings logs, long producerBytes) {
         clock.advanceMillis(1_000_000);
         replicas = LoneBroker.replicas(BROKER, world, codecs, clock, timers, () -> minInsyncReplicas, producerBytes);
-        GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, 60_000);
+        GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, false, 60_000);
         coordinators = new CoordinatorRuntime<>(TOPIC, () -> image,
                 () -> new GroupStateMachine(config, new TestMetadata().env(new SeededRandom(3), Probes.NONE),
                         new GroupCoordinatorMetrics(clock::nanoTime, List.of("consumer")),

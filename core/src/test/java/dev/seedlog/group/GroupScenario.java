@@ -24,6 +24,7 @@ import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.StateMachineErrors;
 import dev.seedlog.machine.StateMachineRunner;
 import dev.seedlog.machine.StateMachineStatus;
+import dev.seedlog.machine.StateReclaimer;
 import dev.seedlog.machine.StateScan;
 import dev.seedlog.machine.TestBudgets;
 import dev.seedlog.machine.TestScanBudget;
@@ -46,6 +47,7 @@ import dev.seedlog.wire.message.OffsetFetchResponse;
 import dev.seedlog.wire.message.StreamsGroupDescribeResponse;
 import dev.seedlog.wire.metadata.TopicRecord;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -68,6 +70,8 @@ final class GroupScenario {
 
     /** The logged reason of the last classic rebalance. */
     String rebalanceReason = "";
+    /** The groups that have lost offsets to the budget, in the order of their log lines. */
+    final List<String> reclaimed = new ArrayList<>();
     private final Probes probes = new Probes() {
         @Override
         public void hit(String id) {
@@ -78,6 +82,8 @@ final class GroupScenario {
         public void happened(Event event) {
             if (event instanceof CoordinatorEvent.Rebalanced rebalanced) {
                 rebalanceReason = rebalanced.reason();
+            } else if (event instanceof CoordinatorEvent.OffsetsReclaimed deleted) {
+                reclaimed.add(deleted.subject().name());
             }
         }
     };
@@ -108,12 +114,20 @@ final class GroupScenario {
     }
 
     void limit(int maxSize) {
-        config = new GroupConfig(6_000, 60_000, DELAY_MS, maxSize, 16, RETENTION_MS, RETENTION_CHECK_MS);
+        config = new GroupConfig(6_000, 60_000, DELAY_MS, maxSize, 16, RETENTION_MS, false, RETENTION_CHECK_MS);
+    }
+
+    /** Replaces the coordinator by one for which {@link #RETENTION_MS} is only the default. */
+    GroupScenario withoutRetentionSetting() {
+        config = new GroupConfig(6_000, 60_000, DELAY_MS, config.maxSize(), 16, RETENTION_MS, true, RETENTION_CHECK_MS);
+        failOver();
+        return this;
     }
 
     /** Replaces the coordinator by one with this budget. */
     GroupScenario budget(long maxBytes) {
         budget = TestBudgets.of(maxBytes, clock);
+        StateReclaimer.start(budget, timers, scans, id -> submit(groups -> groups.reclaim(id)));
         failOver();
         return this;
     }

@@ -19,17 +19,24 @@ import dev.seedlog.wire.metadata.RemoveTopicRecord;
 import dev.seedlog.wire.metadata.TopicRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /** The topics, brokers and settings that the groups of a test see. */
 public final class TestMetadata {
 
+    /** The topics that have a retention time. */
+    final Map<String, Long> retentionMs = new TreeMap<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private final TopicTracker tracker = new TopicTracker(image);
     private Config config = Config.of(List.of());
     private long offset;
 
     public GroupEnv env(RandomSource random, Probes probes) {
-        return new GroupEnv(random, probes, tracker, new DynamicGroupConfig(() -> image, configs -> config));
+        return new GroupEnv(random, probes, tracker, new DynamicGroupConfig(() -> image, configs -> config),
+                topic -> retentionMs.containsKey(topic) ? OptionalLong.of(retentionMs.get(topic))
+                        : OptionalLong.empty());
     }
 
     MetadataImage image() {

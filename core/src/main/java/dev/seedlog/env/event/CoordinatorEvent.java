@@ -1,5 +1,6 @@
 package dev.seedlog.env.event;
 
+import dev.seedlog.base.DurationText;
 import dev.seedlog.base.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,6 +25,16 @@ public sealed interface CoordinatorEvent extends LoggedEvent {
         public void log(Logger to) {
             to.error("Partition {}: coordinator unavailable, because the log cannot be read from offset {}: {}",
                     partition, offset, reason);
+        }
+    }
+
+    /** Offsets that had been idle for at least seven days were deleted, because the group budget needs the memory. */
+    record OffsetsReclaimed(Subject subject, int offsets, long idleMs) implements CoordinatorEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Group {}: deleted {} committed offset(s) after {} without use, because the budget group-bytes"
+                    + " needs the memory. Raise seedlog.group.state.max.bytes to keep idle offsets longer",
+                    subject.name(), offsets, DurationText.describe(idleMs));
         }
     }
 

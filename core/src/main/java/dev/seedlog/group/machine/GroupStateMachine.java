@@ -17,6 +17,7 @@ import dev.seedlog.group.offsets.OffsetCommit;
 import dev.seedlog.group.offsets.OffsetFetch;
 import dev.seedlog.group.offsets.OffsetStore;
 import dev.seedlog.group.offsets.PendingOffsets;
+import dev.seedlog.group.offsets.ReclaimableOffsets;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.CoordinatorStateMachine;
 import dev.seedlog.machine.Decision;
@@ -60,6 +61,7 @@ public final class GroupStateMachine implements CoordinatorStateMachine<GroupRec
     private final OffsetCommit offsetCommit;
     private final PendingOffsets pending;
     private final OffsetFetch offsetFetch;
+    private final ReclaimableOffsets reclaimable;
     private final GroupExpiration expiration;
     private final DeletedTopicCleanup cleanup;
     private final GroupBudget budget;
@@ -81,7 +83,8 @@ public final class GroupStateMachine implements CoordinatorStateMachine<GroupRec
             types.put(type, type.create(context));
         }
         offsetCommit = new OffsetCommit(config, metrics);
-        expiration = new GroupExpiration(config, groups, offsets, pending, timers, scans, metrics);
+        reclaimable = new ReclaimableOffsets(context, offsets, pending, sizes, scans);
+        expiration = new GroupExpiration(context, offsets, pending, reclaimable, scans);
         budget = new GroupBudget(groups, of(GroupType.OF_OFFSETS), offsets, sizes);
     }
 
@@ -163,6 +166,11 @@ public final class GroupStateMachine implements CoordinatorStateMachine<GroupRec
         return at -> expiration.deleteOffsets(request, at);
     }
 
+    /** Deletes the {@link ReclaimableOffsets} of a group. */
+    public Command<GroupRecord, Void> reclaim(String groupId) {
+        return at -> reclaimable.reclaim(groupId, at);
+    }
+
     /** Passes on all groups, for metrics. */
     public void forEachGroup(Consumer<Group> action) {
         groups.all().forEach(action);
@@ -238,6 +246,7 @@ public final class GroupStateMachine implements CoordinatorStateMachine<GroupRec
     public Decision<GroupRecord, ?> activate(DecisionPoint at) {
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
         groups.all().forEach(group -> typeOf(group.id()).activate(group.id(), decision));
+        reclaimable.activate(decision);
         expiration.startChecks(decision);
         return decision.unasked();
     }

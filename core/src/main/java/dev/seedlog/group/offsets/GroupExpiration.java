@@ -6,15 +6,16 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupConfig;
+import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupStore;
+import dev.seedlog.group.TopicRetention;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.ScanBudget;
-import dev.seedlog.machine.StateMachineTimers;
 import dev.seedlog.machine.StateScan;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
@@ -23,33 +24,35 @@ import dev.seedlog.wire.message.OffsetDeleteRequest;
 import dev.seedlog.wire.message.OffsetDeleteResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Deletes groups and committed offsets, either on request or when their retention period expires. */
 public final class GroupExpiration {
 
     private final GroupConfig config;
+    private final TopicRetention retention;
     private final GroupStore groups;
     private final OffsetStore offsets;
     private final PendingOffsets pending;
+    private final ReclaimableOffsets reclaimable;
     private final StateScan<GroupRecord, String> check;
     private final GroupCoordinatorMetrics metrics;
 
-    public GroupExpiration(GroupConfig config, GroupStore groups, OffsetStore offsets, PendingOffsets pending,
-            StateMachineTimers<GroupRecord> timers, ScanBudget budget, GroupCoordinatorMetrics metrics) {
+    public GroupExpiration(GroupContext context, OffsetStore offsets, PendingOffsets pending,
+            ReclaimableOffsets reclaimable, ScanBudget budget) {
         this.pending = pending;
-        this.config = config;
-        this.groups = groups;
+        this.config = context.config();
+        this.retention = context.env().retention();
+        this.groups = context.groups();
+        this.reclaimable = reclaimable;
         this.offsets = offsets;
-        this.check = new StateScan<>(timers, budget, StateScan.RETRY_NANOS, at -> groups.ids(), this::check,
+        this.check = new StateScan<>(context.timers(), budget, StateScan.RETRY_NANOS, at -> groups.ids(), this::check,
                 this::startChecks);
-        this.metrics = metrics;
+        this.metrics = context.metrics();
     }
 
     /** Deletes empty groups with their committed offsets. */
@@ -64,7 +67,7 @@ public final class GroupExpiration {
                 error = group.canBeDeleted() ? ErrorCode.NONE : ErrorCode.NON_EMPTY_GROUP;
             }
             if (error == ErrorCode.NONE) {
-                forget(groupId, (topic, offset) -> true, decision);
+                offsets.forget(groupId, (topic, offset) -> true, decision);
                 for (OffsetCommitKey open : pending.ofGroup(groupId)) {
                     decision.append(OffsetStore.record(groupId, open.topic(), open.partition(), null));
                 }
@@ -132,55 +135,33 @@ public final class GroupExpiration {
         return offsets.count(groupId);
     }
 
-    /**
-     * Expires offsets and groups (KIP-211). The offsets of a group expire after the retention time without members.
-     * Those of clients without a group, and of topics without subscription, expire after the retention time since their
-     * commit. A group without members and offsets is deleted. Offsets in open transactions keep their group
-     * (KAFKA-19163).
-     */
+    /** Expires a group's {@linkplain Idleness idle} offsets. A group without members and offsets is deleted. */
     private void expire(Group group, DecisionBuilder<GroupRecord> decision) {
-        boolean simple = group.protocolType() == null;
-        boolean empty = group.isEmpty();
-        boolean consumers = group.hasKnownSubscriptions();
-        if (!group.commitsOffsets() || (!simple && !empty && !consumers) || !pending.ofGroup(group.id()).isEmpty()) {
+        Idleness idleness = Idleness.of(group, pending);
+        BiPredicate<String, CommittedOffset> expires = (topic, offset) -> idleness != null && idleness.isIdle(topic)
+                && isExpired(topic, offset, idleness, decision.at().expiryMillis());
+        reclaimable.update(group, expires, decision);
+        if (idleness == null) {
             return;
         }
-        Group left = !simple && empty ? group : null;
-        Predicate<String> subscription = empty ? topic -> false : group.subscription();
-        int forgotten = forget(group.id(), (topic, offset) -> !subscription.test(topic)
-                && isExpired(offset, left, decision.at().expiryMillis()), decision);
+        int forgotten = offsets.forget(group.id(), expires, decision);
         decision.change(() -> metrics.offsetsExpired(forgotten));
-        if (forgotten == offsets.count(group.id()) && empty && !group.hasPendingMembers()) {
+        if (forgotten == offsets.count(group.id()) && group.isEmpty() && !group.hasPendingMembers()) {
             group.tombstones().forEach(decision::append);
         }
     }
 
-    private boolean isExpired(CommittedOffset offset, @Nullable Group left, long nowMs) {
+    private boolean isExpired(String topic, CommittedOffset offset, Idleness idleness, long nowMs) {
         if (offset.expireTimestampMs() != CommittedOffset.NO_EXPIRY) {
             return nowMs >= offset.expireTimestampMs();
         }
-        long since = left == null ? offset.commitTimestampMs()
-                : Math.max(left.stateSinceMs(), offset.commitTimestampMs());
         // An offset expires after offsets.retention.minutes.
-        return nowMs - since >= config.offsetsRetentionMs();
-    }
-
-    /**
-     * Appends tombstones for the selected offsets of a group.
-     *
-     * @return their number
-     */
-    private int forget(String groupId, BiPredicate<String, CommittedOffset> which,
-            DecisionBuilder<GroupRecord> decision) {
-        int forgotten = 0;
-        for (Map.Entry<String, SortedMap<Integer, CommittedOffset>> topic : offsets.ofGroup(groupId).entrySet()) {
-            for (Map.Entry<Integer, CommittedOffset> partition : topic.getValue().entrySet()) {
-                if (which.test(topic.getKey(), partition.getValue())) {
-                    decision.append(OffsetStore.record(groupId, topic.getKey(), partition.getKey(), null));
-                    forgotten++;
-                }
-            }
+        long overdueMs = nowMs - idleness.sinceMs(offset) - config.offsetsRetentionMs();
+        if (overdueMs < 0 || !config.extendsOffsetsRetention()) {
+            return overdueMs >= 0;
         }
-        return forgotten;
+        // By default, a group that returns later still finds its position in the records that the topic has kept.
+        OptionalLong topicMs = retention.retentionMs(topic);
+        return topicMs.isPresent() && overdueMs >= topicMs.getAsLong();
     }
 }

@@ -3,6 +3,7 @@ package dev.seedlog.group.offsets;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Holds a coordinator's committed offsets, indexed by group, topic and partition. */
@@ -62,7 +64,11 @@ public final class OffsetStore {
      * commit, delete or expire offsets each repeat it.
      */
     public static long sizeBytes(OffsetCommitKey key, String metadata) {
-        return OVERHEAD_BYTES + key.group().length() + key.topic().length()
+        return sizeBytes(key.group(), key.topic(), metadata);
+    }
+
+    static long sizeBytes(String groupId, String topic, String metadata) {
+        return OVERHEAD_BYTES + groupId.length() + topic.length()
                 + (long) Character.BYTES * Math.max(MIN_METADATA_LENGTH, metadata.length());
     }
 
@@ -86,6 +92,25 @@ public final class OffsetStore {
                 byGroup.remove(key.group());
             }
         }
+    }
+
+    /**
+     * Appends tombstones for the selected offsets of a group.
+     *
+     * @return their number
+     */
+    int forget(String groupId, BiPredicate<String, CommittedOffset> which,
+            DecisionBuilder<GroupRecord> decision) {
+        int forgotten = 0;
+        for (Map.Entry<String, SortedMap<Integer, CommittedOffset>> topic : ofGroup(groupId).entrySet()) {
+            for (Map.Entry<Integer, CommittedOffset> partition : topic.getValue().entrySet()) {
+                if (which.test(topic.getKey(), partition.getValue())) {
+                    decision.append(record(groupId, topic.getKey(), partition.getKey(), null));
+                    forgotten++;
+                }
+            }
+        }
+        return forgotten;
     }
 
     /** Passes on all committed offsets. */

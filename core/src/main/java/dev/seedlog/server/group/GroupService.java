@@ -15,13 +15,17 @@ import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.TopicTracker;
 import dev.seedlog.group.machine.GroupRecordCodec;
 import dev.seedlog.group.machine.GroupStateMachine;
+import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.machine.EntrySizes;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.machine.StateReclaimer;
 import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Compression;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
+import dev.seedlog.server.config.ImageTopicConfigs;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.BrokerService;
 import dev.seedlog.server.service.BrokerShard;
@@ -32,6 +36,7 @@ import dev.seedlog.server.service.ShareStateClient;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /** Runs the group coordinators for the {@code __consumer_offsets} partitions that a shard leads. */
 public final class GroupService implements BrokerService {
@@ -62,12 +67,17 @@ public final class GroupService implements BrokerService {
         budget = shard.stateBudget(TOPIC, "group-bytes", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES,
                 HeapBudget.GROUPS);
         GroupConfig groupConfig = groupConfig(config);
+        ImageTopicConfigs topicConfigs = new ImageTopicConfigs(shard.node(), shard.metadata());
         groupEnv = new GroupEnv(env.random().fork("groups"), env.probes(), new TopicTracker(shard.metadata().image()),
-                new DynamicGroupConfig(shard.metadata(), new EffectiveBrokerConfigs(shard.node())::of));
+                new DynamicGroupConfig(shard.metadata(), new EffectiveBrokerConfigs(shard.node())::of),
+                topic -> retentionMs(topicConfigs.log(topic)));
         coordinators = shard.startCoordinators(TOPIC, budget,
                 () -> new GroupStateMachine(groupConfig, groupEnv, coordinatorMetrics, new EntrySizes(budget),
                         shard.turnBudget().forScans()),
                 new GroupRecordCodec(), logSettings(config));
+        // The reclaimer tries again after a rejection.
+        StateReclaimer.start(budget, env.timers(), shard.turnBudget().forScans(),
+                id -> coordinators.submit(id, groups -> groups.reclaim(id), Reply.of(_ -> {}, _ -> {})));
         groupMetrics = new GroupMetrics(coordinators,
                 new EndOffsets(shard.replicas(), shard.metadata(), shard.brokers(), env.timers()),
                 config.getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS));
@@ -122,7 +132,12 @@ public final class GroupService implements BrokerService {
                 config.getInt(BrokerConfigKeys.GROUP_MAX_SIZE),
                 config.getInt(BrokerConfigKeys.OFFSET_METADATA_MAX_BYTES),
                 MS_PER_MINUTE * config.getInt(BrokerConfigKeys.OFFSETS_RETENTION_MINUTES),
+                !config.isSet(BrokerConfigKeys.OFFSETS_RETENTION_MINUTES),
                 config.getLong(BrokerConfigKeys.OFFSETS_RETENTION_CHECK_INTERVAL_MS));
+    }
+
+    private static OptionalLong retentionMs(LogConfig log) {
+        return log.deletes() && log.retentionMs() >= 0 ? OptionalLong.of(log.retentionMs()) : OptionalLong.empty();
     }
 
     private static CoordinatorLogSettings logSettings(Config config) {

@@ -250,7 +250,7 @@ enum CheckBug {
             Bug.in("controller.session.BrokerEpochs", "require/3", PlantedRequestBugs.CurrentBrokerEpoch.class)),
     /** Committed offsets expire without waiting for the retention time. */
     OFFSETS_ALWAYS_EXPIRED("expired-too-early", VerdictOfSeed.NONE,
-            Bug.in("group.offsets.GroupExpiration", "isExpired/3", PlantedBugs.Always.class)),
+            Bug.in("group.offsets.GroupExpiration", "isExpired/4", PlantedBugs.Always.class)),
     /** The assignors ignore the members' racks. */
     MEMBER_RACKS_IGNORED("wrong-assignment", VerdictOfSeed.ALL,
             Bug.in("group.consumer.assignor.Racks", "isUsed/0", PlantedClusterBugs.Never.class)),

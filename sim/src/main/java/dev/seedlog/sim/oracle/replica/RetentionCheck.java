@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param waitsForWrite whether no retention time is set, so that the last write must be as old as the records
  */
-record RetentionCheck(String policy, long retentionMs, boolean waitsForWrite, long retentionBytes,
+public record RetentionCheck(String policy, long retentionMs, boolean waitsForWrite, long retentionBytes,
         long deleteRetentionMs) {
 
     private static final String WEEK_HOURS = "168";
@@ -54,6 +54,11 @@ record RetentionCheck(String policy, long retentionMs, boolean waitsForWrite, lo
 
     private static long number(String configValue) {
         return Long.parseLong(configValue.trim());
+    }
+
+    /** The retention time; {@link Long#MAX_VALUE} if no record expires by age. */
+    public long maxAgeMs() {
+        return policy.contains("delete") && retentionMs >= 0 ? retentionMs : Long.MAX_VALUE;
     }
 
     boolean compacts() {

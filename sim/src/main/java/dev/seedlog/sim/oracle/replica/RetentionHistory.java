@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Tracks every retention configuration that each replica has had, because a broker may still be using an older
  * configuration.
  */
-final class RetentionHistory {
+public final class RetentionHistory {
 
     /**
      * Identifies a topic on a broker. Includes the process incarnation, because a restart may change broker settings.
@@ -32,7 +32,7 @@ final class RetentionHistory {
     private final List<ConfigsImage> configs = new ArrayList<>(List.of(ConfigsImage.EMPTY));
     private final Map<Key, Known> known = new HashMap<>();
 
-    RetentionHistory(CommittedMetadata metadata) {
+    public RetentionHistory(CommittedMetadata metadata) {
         metadata.whenNewer((before, after) -> {
             if (before.configs() != after.configs()) {
                 configs.add(after.configs());
@@ -41,7 +41,7 @@ final class RetentionHistory {
     }
 
     /** The settings of a topic on a broker, the newest first. */
-    Stream<RetentionCheck> of(String topic, ServerNode server) {
+    public Stream<RetentionCheck> of(String topic, ServerNode server) {
         Known own =
                 known.computeIfAbsent(new Key(topic, server.id(), server.node().incarnation()), unseen -> new Known());
         for (; own.images < configs.size(); own.images++) {
