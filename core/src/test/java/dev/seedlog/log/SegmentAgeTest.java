@@ -110,18 +110,20 @@ class SegmentAgeTest {
     @Test
     void restartsDoNotKeepTheSegmentOfABackfillOpen() {
         create(BY_WRITE.withSegmentMs(1_000));
-        backfill(2);
-        restart();
-        backfill(2);
-        assertEquals(2, log.state().segments.size());
+        for (int i = 0; i < 6; i++) {
+            backfill(1);
+            restart();
+        }
+        int segments = log.state().segments.size();
+        assertTrue(2 <= segments && segments <= 3, segments + " segments");
     }
 
     @Test
-    void aRestartDoesNotRollASegmentOfCurrentRecords() {
+    void aRestartDoesNotRollTheSegmentOfABackfill() {
         create(BY_WRITE);
-        append(Batches.at(world.nowMs));
+        backfill(1);
         restart();
-        append(Batches.at(world.nowMs));
+        backfill(1);
         assertEquals(1, log.state().segments.size());
     }
 

@@ -42,8 +42,12 @@ public final class Segment {
     private String logEnding;
     /** When this process created or opened the segment. */
     private long createdMs;
-    /** The time of the write at position 0; negative if this process has not made that write. */
-    private long firstWriteMs = -1;
+    /**
+     * The time of the write at position 0. No file stores it, so an opened segment uses the last multiple of
+     * {@code segment.ms} before its last write. Unlike the time of the restart, that estimate does not advance with
+     * each restart, so a segment takes writes for at most twice {@code segment.ms}.
+     */
+    private long firstWriteMs;
     private long lastWriteMs;
     private int sizeBytes;
     /** Until this time, the file is assumed to have {@link #sizeBytes}. */
@@ -127,6 +131,7 @@ public final class Segment {
         }
         segment.sizeBytes = (int) size;
         segment.lastWriteMs = context.disk().lastModifiedMs(segment.path());
+        segment.firstWriteMs = segment.lastWriteMs - segment.lastWriteMs % Math.max(1, config.segmentMs());
         segment.offsetsChecksum = size == 0 ? SegmentSummary.EMPTY : SegmentSummary.UNKNOWN;
         return segment;
     }
@@ -299,9 +304,8 @@ public final class Segment {
         if (!config.rollsByWriteTime()) {
             return timestampSpanMs;
         }
-        // No file stores the time of the first write, so the first timestamp replaces that time after a restart. A
-        // segment of old records then rolls early, once, whereas the time of the restart could postpone every roll.
-        long writeSpanMs = context.clock().clusterMillis() - (firstWriteMs >= 0 ? firstWriteMs : first);
+        // The first timestamp corrects an estimate that is too early, so that current records roll as in Kafka.
+        long writeSpanMs = context.clock().clusterMillis() - Math.max(firstWriteMs, first);
         return Math.max(timestampSpanMs, writeSpanMs);
     }
 
