@@ -310,7 +310,7 @@ class Copier:
             self.producer.begin_transaction()
         self.aborted += 1
         # An abort drops a batch that waits for its retry, and librdkafka reuses its sequence numbers even if the broker
-        # has appended it (specs/decisions/no-deduplication-across-transactions.md).
+        # has appended it (specs/design/coordinators.md#sequence-numbers-after-an-abort).
         check(0, self.producer.flush(60), "records left to send before an abort")
         self.repeatedly(lambda: self.producer.abort_transaction(30))
         for message in messages:

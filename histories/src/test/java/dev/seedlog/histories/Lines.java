@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Histories written by hand. A line is {@code process type f value | extras}, in the notation of the files, where
+ * Histories written as text. A line is {@code process type f value | extras}, in the notation of the files, where
  * {@code n} is the nemesis; index and time are added. {@code process f value -> result | extras} stands for an
  * invocation and the :ok that follows immediately.
  */

@@ -89,7 +89,7 @@ final class QuorumLoss {
 
     /**
      * Whether an eligible replica has the latest leader epoch. Otherwise, a diverged log may win the log comparison,
-     * which is a documented limitation for killed brokers (specs/decisions/recovery-assumes-stale-metadata.md).
+     * which is a documented limitation for killed brokers (specs/design/quorum.md#limitations-of-recovery).
      */
     private boolean hasEligibleWinner(TopicPartition name, PartitionImage partition) {
         Comparator<ServerNode> byEpoch = Comparator.comparingInt(server -> MetadataCopies.endOf(server, name).epoch());

@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * Exports {@code jdk.internal.misc} to Agrona at run time, so that a test needs no JVM option. This relies on two
- * private members of the JDK; see {@code specs/decisions/the-test-kit-needs-no-jvm-option.md}.
+ * private members of the JDK; see {@code specs/design/testing.md#embedded-clusters-need-no-jvm-option}.
  */
 final class AgronaExport {
 

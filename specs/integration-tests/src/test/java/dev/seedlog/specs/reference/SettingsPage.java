@@ -62,9 +62,9 @@ final class SettingsPage {
             %s
             ## Not implemented
 
-            The following Kafka settings [have no effect](../decisions/settings-without-an-effect.md). A node logs a
-            warning at startup if any of them has a non-default value. Settings that would be unsafe to ignore,
-            such as unsupported security plugins, [prevent startup](../decisions/configuration-compatibility.md).
+            The following Kafka settings [have no effect](../design/execution.md#settings-without-an-effect). A node
+            logs a warning at startup if any of them has a non-default value. Settings that would be unsafe to ignore,
+            such as unsupported security plugins, [prevent startup](../design/execution.md#kafka-configurations).
 
             Nodes:%s
 

@@ -8,17 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each relative link of each document leads somewhere, and the index of the decisions is complete. */
+/** Each relative link of each document leads somewhere. */
 class DocumentsAreLinkedTest {
 
-    private static final Path INDEX = Project.ROOT.resolve("specs/decisions/README.md");
+    private static final Path INDEX = Project.ROOT.resolve("specs/README.md");
     /** These folders are not committed. The build and running nodes change them during the test. */
     private static final Set<String> SKIPPED = Set.of(".git", "target", "data", "node_modules");
 
@@ -33,15 +32,6 @@ class DocumentsAreLinkedTest {
             }
         }
         assertEquals(List.of(), broken, "links to a file or a heading that does not exist");
-    }
-
-    @Test
-    void theIndexListsEachDecisionOnce() throws IOException {
-        List<String> listed = MarkdownFile.read(INDEX).relativeLinks();
-        List<String> wrong = documentsIn(INDEX.getParent()).stream().filter(file -> !file.equals(INDEX))
-                .map(file -> file.getFileName().toString()).filter(name -> Collections.frequency(listed, name) != 1)
-                .toList();
-        assertEquals(List.of(), wrong, "decisions that specs/decisions/README.md does not list exactly once");
     }
 
     @Test
