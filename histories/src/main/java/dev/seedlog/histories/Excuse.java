@@ -34,7 +34,7 @@ public interface Excuse {
             return new Reason(Kind.KAFKA, why);
         }
 
-        /** {@code title} is the start of a known issue's bold title in CHANGELOG.md. */
+        /** {@code title} is the start of a known issue's bold title in specs/reference/known-issues.md. */
         public static Reason knownIssue(String title) {
             return new Reason(Kind.KNOWN_ISSUE, title);
         }

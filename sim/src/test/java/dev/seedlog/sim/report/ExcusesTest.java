@@ -12,12 +12,13 @@ import org.junit.jupiter.api.Test;
 /** An excuse must not outlive its reason. */
 class ExcusesTest {
     @Test
-    void everyKnownIssueIsStillInTheChangelog() throws IOException {
-        String changelog = Files.readString(Path.of("../CHANGELOG.md")).replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1");
+    void everyKnownIssueIsStillListed() throws IOException {
+        String issues = Files.readString(Path.of("../specs/reference/known-issues.md"))
+                .replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1");
 
         assertEquals(List.of(), Totals.EXCUSES.stream()
                 .filter(excuse -> excuse.reason().kind() == Excuse.Kind.KNOWN_ISSUE)
-                .filter(excuse -> !changelog.contains("- **" + excuse.reason().text())).toList());
+                .filter(excuse -> !issues.contains("- **" + excuse.reason().text())).toList());
     }
 
     @Test

@@ -15,7 +15,7 @@ final class ExcusesPage {
 
             - **Inherent:** No broker could do better, or no observer could tell the difference.
             - **Kafka:** Kafka's code or protocol decides the behavior.
-            - **Known issue:** The [changelog](../../CHANGELOG.md#known-issues) documents the limitation.
+            - **Known issue:** The [known issues](../reference/known-issues.md) document the limitation.
 
             A limitation of the tests is not a reason. Do not add an excuse only to make a seed pass.
 
