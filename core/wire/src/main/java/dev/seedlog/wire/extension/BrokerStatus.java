@@ -29,11 +29,17 @@ public record BrokerStatus(long quarantinedBytes, Map<String, String> authentica
             new BrokerStatus(-1, Collections.emptyMap(), StoreStatus.NONE, List.of(), List.of(), List.of(), List.of(),
                     List.of());
 
-    /** The status in a response; {@link #UNKNOWN} if the field is absent. */
+    /** The status of a broker whose field has another layout. Such a broker must not pass for healthy. */
+    public static final BrokerStatus UNREADABLE = new BrokerStatus(-1, Collections.emptyMap(), StoreStatus.NONE,
+            List.of("has an unknown state, because this release cannot read its status; run the broker's release of"
+                    + " this command"),
+            List.of(), List.of(), List.of(), List.of());
+
+    /** The status in a response; {@link #UNKNOWN} if the field is absent, and {@link #UNREADABLE} if malformed. */
     public static BrokerStatus in(DescribeLogDirsResponse response) {
         BrokerStatusField field = BrokerStatusField.in(response);
         if (field == null) {
-            return UNKNOWN;
+            return BrokerStatusField.isIn(response) ? UNREADABLE : UNKNOWN;
         }
         Map<String, String> failures = new TreeMap<>();
         field.authenticationFailures().forEach(each -> failures.put(each.address(), each.reason()));

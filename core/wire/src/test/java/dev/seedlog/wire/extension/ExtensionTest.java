@@ -8,6 +8,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
+import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,15 @@ class ExtensionTest {
         assertEquals(EPOCHS, DirectoryEpochsField.in(request));
         assertEquals(HISTORY, DirectoryHistoryField.in(request));
         assertNull(ReplicaLimitField.in(request));
+    }
+
+    @Test
+    void aMalformedBrokerStatusIsAProblem() {
+        var field = new UnknownTaggedField(BrokerStatusField.TAG, BufferSlice.of(new byte[9]));
+
+        assertEquals(1, BrokerStatus.in(DescribeLogDirsResponse.builder().unknownTaggedFields(List.of(field)).build())
+                .problems().size());
+        assertEquals(List.of(), BrokerStatus.in(DescribeLogDirsResponse.builder().build()).problems());
     }
 
     @Test

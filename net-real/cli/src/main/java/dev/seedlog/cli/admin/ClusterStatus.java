@@ -107,7 +107,7 @@ public final class ClusterStatus {
         addProblems(details, live.keySet());
         addStore(details);
         List<Integer> silent = live.keySet().stream()
-                .filter(id -> SEEDLOG.equals(software.get(id)) && sizeOf(details.get(id)) == null).toList();
+                .filter(id -> SEEDLOG.equals(software.get(id)) && BrokerStatus.UNKNOWN.equals(live.get(id))).toList();
         if (!silent.isEmpty()) {
             report.sentences("NOTES", List.of("Disks, replica states and the object store were not checked on brokers "
                     + silent + ". The request timed out, or the user may not describe the cluster."));
@@ -197,10 +197,13 @@ public final class ClusterStatus {
             if (!state.equals(UP)) {
                 problems.add("broker " + broker.id() + " is " + state);
             }
-            table.add(broker.id(), broker.address(), broker.rack(), state,
+            Pending<BrokerStatus> detail = details.get(broker.id());
+            boolean isUnreadable = detail != null && detail.error() == ErrorCode.NONE
+                    && detail.get().equals(BrokerStatus.UNREADABLE);
+            table.add(broker.id(), broker.address(), broker.rack(), isUnreadable ? "unknown" : state,
                     partitions.stream().filter(partition -> partition.leaderId() == broker.id()).count(),
                     partitions.stream().filter(partition -> partition.replicaNodes().containsInt(broker.id())).count(),
-                    sizeOf(details.get(broker.id())), software.get(broker.id()));
+                    sizeOf(detail), software.get(broker.id()));
         }
         return table;
     }
