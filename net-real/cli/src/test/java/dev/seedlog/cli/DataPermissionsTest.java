@@ -69,9 +69,9 @@ class DataPermissionsTest {
     }
 
     @Test
-    void theControllerOfTheReleaseOnlyListensOnItsOwnHost() throws IOException {
+    void theBundledConfigurationOnlyListensOnItsOwnHost() throws IOException {
         Path file = Path.of("src/main/dist/conf/server.properties");
-        assertEquals(List.of("PLAINTEXT://:9092,CONTROLLER://localhost:9093"),
+        assertEquals(List.of("PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093"),
                 PropertiesParser.parse(Files.readString(file), file.toString()).stream()
                         .filter(entry -> entry.name().equals("listeners")).map(entry -> entry.value()).toList());
     }

@@ -138,11 +138,10 @@ class StartCommandTest {
     }
 
     @Test
-    void theBundledFileIsLocalAndHasOneReplicaOnlyWithoutAQuorum() {
+    void theBundledFileHasOneReplicaOnlyWithoutAQuorum() {
         String[] bundled = {"--config", "src/main/dist/conf/server.properties", "--dir", folder.toString()};
         assertEquals(ExitStatus.OK, start(bundled), err.toString());
         assertEquals(1, started.config().getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR));
-        assertTrue(started.listeners().stream().allMatch(listener -> listener.bind().host().equals("localhost")));
 
         environment.put("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@localhost:9093,2@b:9093,3@c:9093");
         assertEquals(ExitStatus.OK, start(bundled), err.toString());
