@@ -23,7 +23,7 @@ record UsableBroker(int id, String rack, boolean fenced) {
         return of(image, false);
     }
 
-    /** Like {@link #of(MetadataImage)}, but a broker that shuts down counts as the fenced broker that it is about to become. */
+    /** Like {@link #of(MetadataImage)}, but a broker that shuts down already counts as fenced. */
     static List<UsableBroker> includingStopping(MetadataImage image) {
         return of(image, true);
     }
