@@ -34,6 +34,11 @@ public record ConfigResource(byte type, String name) implements Comparable<Confi
         return new ConfigResource(GROUP, id);
     }
 
+    /** Whether this is a nonexistent broker, under which Seedlog stores its own entries instead of settings. */
+    public boolean isPrivate() {
+        return type == BROKER && name.startsWith("-");
+    }
+
     public boolean isKnownType() {
         return type == TOPIC || type == BROKER || type == BROKER_LOGGER || type == CLIENT_METRICS || type == GROUP;
     }

@@ -103,7 +103,7 @@ record MigrationToSeedlog(MigrationFindings findings, long heapBytes) implements
                 defaults.withValid(values,
                         why -> topicsByProblem.computeIfAbsent(why, unseen -> new ArrayList<>()).add(resource.name()))
                         .parseAll();
-            } else if (resource.type() == ConfigResource.BROKER) {
+            } else if (resource.type() == ConfigResource.BROKER && !resource.isPrivate()) {
                 String source = "set for " + (resource.name().isEmpty() ? "all brokers" : "broker " + resource.name());
                 values.forEach((name, value) -> checkDynamic(new ConfigEntry(name, value, source)));
             }
