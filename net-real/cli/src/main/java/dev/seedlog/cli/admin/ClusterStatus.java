@@ -44,6 +44,10 @@ public final class ClusterStatus {
     private static final int MAX_PARTITION_ROWS = 20;
     private static final String SEEDLOG = "Seedlog";
     private static final String KAFKA = "Kafka";
+    private static final String UNDER_MIN_ISR_ACTION = "Below min.insync.replicas, writes and offset commits fail,"
+            + " and new records can be neither read nor expired. If the replicas cannot return soon, 'seedlog config"
+            + " set --cluster min.insync.replicas=1' accepts a single copy for topics without their own value. Undo it"
+            + " with 'seedlog config unset'.";
     private static final String UP = "up";
     private static final String UNREACHABLE = "unreachable";
 
@@ -325,7 +329,10 @@ public final class ClusterStatus {
         }
         report.table("UNHEALTHY PARTITIONS" + (rows == unhealthy.size() ? ""
                 : " (" + rows + " of " + unhealthy.size() + "; --all lists all)"), table);
-        List<String> actions = replicas.nextActions(unhealthy);
+        List<String> actions = new ArrayList<>(replicas.nextActions(unhealthy));
+        if (unhealthy.stream().anyMatch(each -> each.problem() == UnhealthyPartition.Problem.UNDER_MIN_ISR)) {
+            actions.add(UNDER_MIN_ISR_ACTION);
+        }
         report.sentences("NEXT ACTIONS", listsAll ? actions : actions.stream().limit(MAX_PARTITION_ROWS).toList());
     }
 }

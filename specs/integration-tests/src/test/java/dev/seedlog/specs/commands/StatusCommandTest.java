@@ -54,7 +54,8 @@ class StatusCommandTest {
             cluster.awaitUntil(() -> CommandRun.of(cluster, "status").out().contains("fenced"));
             assertHas(CommandRun.of(cluster, "status").fails(ExitStatus.VIOLATION, "the cluster is unhealthy").out(),
                     "PROBLEMS broker " + lost.id() + " is fenced; 1 partition is offline; .*", "lone 0 offline - .*",
-                    "strict 0 under-min-isr .*", "lax 0 under-replicated .*");
+                    "strict 0 under-min-isr .*", "lax 0 under-replicated .*",
+                    ".*Below min.insync.replicas, writes and offset commits fail.*");
             assertHas(CommandRun.of(cluster, "group describe billing")
                     .fails(ExitStatus.NO_PROGRESS, "lone-0: there is no leader").out(), "TOTAL LAG -", "lax 0 0 0 0 -",
                     "lone 0 0 - - -");
