@@ -1,5 +1,6 @@
 package dev.seedlog.cli.client;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.logging.LogOutput;
@@ -88,7 +89,7 @@ public final class ProcessTerminal implements Terminal {
 
     @Override
     public @Nullable String ask(String prompt) {
-        return System.console().readLine("%s", prompt);
+        return requireNonNull(System.console()).readLine("%s", prompt);
     }
 
     @Override

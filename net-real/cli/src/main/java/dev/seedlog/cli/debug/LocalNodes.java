@@ -57,8 +57,8 @@ final class LocalNodes {
     }
 
     private static boolean belongsTo(NodeCard node, String clusterId, List<HostPort> bootstrap) {
-        return clusterId.isEmpty() || node.clusterId().isEmpty() ? node.hasAddressIn(bootstrap)
-                : node.clusterId().equals(clusterId);
+        boolean areIdsKnown = !clusterId.isEmpty() && !node.clusterId().isEmpty();
+        return areIdsKnown ? node.clusterId().equals(clusterId) : node.hasAddressIn(bootstrap);
     }
 
     private static void copy(String name, Path socket, BundleArchive archive) throws IOException {
