@@ -8,8 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Compares an encoding with a file in {@code core/src/test/golden}. Stored data outlives releases, so never update a
- * released golden file: add a format version with a new file, and keep decoding the old file.
+ * Compares an encoding with a file in {@code core/src/test/golden}. Stored data outlives releases, so
+ * {@code GoldenFilesAreFrozenTest} rejects a change to a released golden file: add a format version with a new file,
+ * and keep decoding the old file.
  */
 public final class GoldenFile {
 

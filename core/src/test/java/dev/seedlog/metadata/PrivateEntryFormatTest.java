@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Pins the encoding of the metadata entries of brokers -1 and -2. */
+/** Pins the encoding of the metadata entries of brokers -1, -2 and -3. */
 class PrivateEntryFormatTest {
 
     private static final Uuid TOPIC = new Uuid(1, 2);
@@ -56,6 +56,16 @@ class PrivateEntryFormatTest {
         assertEquals(Map.of(TOPIC, 6), loaded.replicationFactors());
         assertEquals(Map.of(PARTITION, IntList.of(7, 8)), loaded.assignments());
         assertEquals(Map.of(throttle, "9"), loaded.throttles());
+    }
+
+    @Test
+    void theMinIsrOriginsMatchTheirGoldenFile() {
+        List<MetadataRecord> records = Stream.of(ClusterMinIsr.Origin.values())
+                .filter(origin -> origin != ClusterMinIsr.Origin.UNKNOWN)
+                .flatMap(origin -> new ClusterMinIsr(origin, "2").toRecords().stream()).toList();
+
+        assertEquals(new ClusterMinIsr(ClusterMinIsr.Origin.OPERATOR, "2"),
+                ClusterMinIsr.of(verifyAndReplay("metadata-min-isr-v1.txt", records).configs()));
     }
 
     private static MetadataImage verifyAndReplay(String goldenFile, List<MetadataRecord> records) {

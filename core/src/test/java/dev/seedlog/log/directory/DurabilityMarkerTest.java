@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.GoldenFile;
+import dev.seedlog.base.GoldenSamples;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.SeededRandom;
@@ -207,6 +208,7 @@ class DurabilityMarkerTest extends RestartedDirectoryTest {
         var record = new DurabilityRecord("a-1", true, 7, List.of(SECOND), List.of(FIRST, SECOND));
         assertEquals(record,
                 DurabilityRecord.decode(RUN, GoldenFile.assertMatches("sidecar-durability-v1.txt", record.encode())));
+        GoldenSamples.assertUseEveryField(record);
     }
 
     @Test

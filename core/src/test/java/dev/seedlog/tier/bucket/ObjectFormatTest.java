@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.GoldenFile;
+import dev.seedlog.base.GoldenSamples;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.store.StoreError;
@@ -56,6 +57,16 @@ class ObjectFormatTest {
         PartitionManifest restored = MANIFEST.restoredAs(MANIFEST.topic(), "s3://lost/topics/a/5");
         assertEquals(restored,
                 PartitionManifest.decode(GoldenFile.assertMatches("object-restored-v1.bin", restored.encode())));
+    }
+
+    @Test
+    void theGoldenFilesHaveEveryField() {
+        RemoteSegments segments = MANIFEST.segments().restoredFrom("s3://lost/topics/a/5");
+        var disabled = new PartitionManifest(MANIFEST.topic(), 5, 4, 77, true, 3, segments);
+        GoldenSamples.assertUseEveryField(CLAIM, INDEX, disabled, segments.all());
+
+        assertEquals(disabled, PartitionManifest
+                .decode(GoldenFile.assertMatches("object-manifest-v1-all-fields.bin", disabled.encode())));
     }
 
     @Test
