@@ -37,16 +37,10 @@ final class Installations {
         });
     }
 
-    /** Checks out and builds a tag or commit of this repository. */
-    static NodeImplementation seedlog(String revision) {
-        Path checkout = DIRECTORY.resolve("seedlog-" + revision);
-        if (!Files.isDirectory(checkout)) {
-            run("git", "clone", "--quiet", "--shared", "--no-checkout", ".", checkout.toString());
-        }
-        run("git", "-C", checkout.toString(), "checkout", "--quiet", "--detach", revision);
-        String launcher = checkout.resolve(LAUNCHER).toString();
-        run(launcher, "version");
-        return NodeImplementation.seedlog("Seedlog " + revision, List.of(launcher));
+    /** Returns the Seedlog in a built checkout, which is named after its commit. */
+    static NodeImplementation seedlog(Path checkout) {
+        return NodeImplementation.seedlog("Seedlog " + checkout.getFileName(),
+                List.of(checkout.resolve(LAUNCHER).toString()));
     }
 
     /** Runs a setup command that must succeed. */

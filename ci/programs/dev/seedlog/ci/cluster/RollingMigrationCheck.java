@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * With Kafka 4.2 or newer, a share group also runs, and must catch up after each restart.
  *
  * <p>Run by {@code ci/cluster/migrate.sh}. Arguments: the working directory, {@code kafka} or {@code seedlog}, the
- * Kafka version or Git revision, and the workload seed.
+ * Kafka version or the release's checkout, and the workload seed.
  */
 public final class RollingMigrationCheck {
 
@@ -69,7 +69,7 @@ public final class RollingMigrationCheck {
         Path directory = Path.of(arguments[0]).toAbsolutePath();
         boolean isKafka = arguments[1].equals("kafka");
         String version = arguments[2];
-        NodeImplementation original = isKafka ? Installations.kafka(version) : Installations.seedlog(version);
+        NodeImplementation original = isKafka ? Installations.kafka(version) : Installations.seedlog(Path.of(version));
         ProcessCluster.Builder builder = ClusterDriver.processes(directory, original)
                 .brokers(3).shards(4).configs(CheckFiles.parseProperties(SETTINGS))
                 .config("log.dirs", directory + "/node-{id}/data-a," + directory + "/node-{id}/data-b")
