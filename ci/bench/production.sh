@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures one system under a production workload: three nodes, acks=all, TLS, and Kafka's producers and a consumer
-# group at a fixed rate. With the defaults, a run takes at most 20 minutes. See specs/results/production-benchmark.md.
+# group at a fixed rate. With the defaults, a run takes at most 20 minutes. See specs/results/performance.md.
 #
 #   ci/bench/production.sh [OPTIONS] seedlog | kafka | PATH/bin/seedlog    start and measure a local cluster
 #   ci/bench/production.sh [OPTIONS] --bootstrap-server HOST:PORT          measure an existing cluster

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Plots cost against size for Apache Kafka and Seedlog. See specs/results/scale.md.
+# Plots cost against size for Apache Kafka and Seedlog. See specs/results/performance.md.
 #
 #   ci/bench/scale.sh [OPTIONS] [CURVE[=SIZE,...]]...      the default is all curves
 #

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Follows specs/guides/migrate-hosted.md from Kafka to Seedlog and back, under load. HostedMigrationCheck.java has the
+# Follows specs/guides/migrate.md from Kafka to Seedlog and back, under load. HostedMigrationCheck.java has the
 # scenario. The logs stay in target/migrate-hosted.
 set -euo pipefail
 cd "$(dirname "$0")/../.."

@@ -12,7 +12,7 @@ source ci/lib/containers.sh
 source ci/lib/isolation.sh
 
 KUBERNETES_VERSION=1.34.3 NODE_IP=10.244.0.1 CHECKOUT=$PWD
-GUIDE=$CHECKOUT/specs/guides/kubernetes.md
+GUIDE=$CHECKOUT/specs/guides/containers.md
 
 # kubernetes_prepare LOG_FOLDER: installs the programs. Call it before isolation_run, after which there is no network.
 kubernetes_prepare() {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the Helm chart's guards, and installs the secured clusters of specs/guides/kubernetes.md on a real Kubernetes
+# Checks the Helm chart's guards, and installs the secured clusters of specs/guides/containers.md on a real Kubernetes
 # node. Needs root, and the output of ci/packaging/oci-image. The logs stay in target/kubernetes/chart.
 set -euo pipefail
 cd "$(dirname "$0")/../.."

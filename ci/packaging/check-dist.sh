@@ -26,7 +26,7 @@ unset XDG_CACHE_HOME
 "$seedlog" start --help | grep -q -- '--override' || fail "start --help of the release"
 "$seedlog" --help | grep -q start || fail "--help of the release"
 [[ -s ${seedlog%/bin/seedlog}/monitoring/grafana-dashboard.json ]] || fail "the release has no dashboard"
-[[ -s ${seedlog%/bin/seedlog}/specs/guides/alerts.md ]] || fail "the release has no alert runbook"
+[[ -s ${seedlog%/bin/seedlog}/specs/guides/monitor.md ]] || fail "the release has no alert runbook"
 [[ -s ${seedlog%/bin/seedlog}/charts/seedlog/Chart.yaml ]] || fail "the release has no Helm chart"
 compgen -G "${seedlog%/bin/seedlog}/lib/s3/seedlog-s3-*.jar" >/dev/null || fail "the release has no S3 client"
 echo "the unpacked release says: $("$seedlog" --version)"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures how often seeds detect planted bugs per CPU hour; see specs/results/simulator-benchmark.md.
+# Measures how often seeds detect planted bugs per CPU hour; see specs/results/performance.md.
 # If a run is interrupted, running it again at the same commit continues with the remaining bugs.
 #
 #   ci/sim/benchmark.sh                  the twelve bugs of the benchmark, in about 100 CPU minutes

@@ -13,7 +13,7 @@ final class BenchReport {
 
     private static final Path TABLE = Figures.FILE.resolveSibling("table.md");
     private static final Path CHART = Figures.FILE.resolveSibling("chart.svg");
-    private static final Path PUBLISHED_TABLE = Path.of("specs/results/benchmarks.md");
+    private static final Path PUBLISHED_TABLE = Path.of("specs/results/performance.md");
     private static final Path PUBLISHED_CHART = Path.of("specs/results/benchmark.svg");
     private static final String BEGIN = "<!-- ci/bench/run.sh --publish writes from here -->\n";
     private static final String END = "<!-- to here -->\n";

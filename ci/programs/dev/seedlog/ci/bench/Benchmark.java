@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /**
  * Starts a cluster of each target, warms each up, and lets them take turns at the cases. Only one cluster runs at a
- * time: the others are stopped with SIGSTOP, so they stay warm and take no CPU time. specs/results/benchmarks.md has
+ * time: the others are stopped with SIGSTOP, so they stay warm and take no CPU time. specs/results/performance.md has
  * the method, and ci/bench/run.sh the command line.
  */
 public final class Benchmark {

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  */
 public final class HostedMigrationCheck {
 
-    private static final Path GUIDE = Path.of("specs/guides/migrate-hosted.md");
+    private static final Path GUIDE = Path.of("specs/guides/migrate.md");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```\\w+\n(.*?)^ *```$");
     private static final Duration LOAD = Duration.ofSeconds(15);
     /** How long the guide waits for the translation of a stopped group's offsets. */

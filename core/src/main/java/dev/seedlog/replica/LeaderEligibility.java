@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For example, the last ISR member is elected although a batch in its log is corrupt. It cannot resign, so it leads
  * and serves all other records. Had it lost the end of its log instead, it would not lead until the controller has
- * compared the replicas' logs. {@code specs/reference/replica-states.md} also describes the controller's part.
+ * compared the replicas' logs. {@code specs/reference/fault-model.md} also describes the controller's part.
  */
 final class LeaderEligibility {
 

@@ -52,7 +52,7 @@ class LeaderEligibilityTest {
 
     @Test
     void everyStateIsDocumented() throws IOException {
-        String page = Files.readString(Path.of("../specs/reference/replica-states.md"));
+        String page = Files.readString(Path.of("../specs/reference/fault-model.md"));
         Stream.of(ReplicaState.values())
                 .forEach(state -> assertTrue(page.contains("`" + state.label() + "`"), state::label));
     }
