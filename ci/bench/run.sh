@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # Compares Seedlog with Apache Kafka and with the floor, in warm pairs on this host. specs/results/performance.md has
-# the
-# method. Prints a Markdown table, also if the run is cut off. Figures, table and chart stay in target/bench.
+# the method. Prints a Markdown table, also if the run is cut off. Figures, table and chart stay in target/bench.
 #
 #   ci/bench/run.sh [OPTIONS] [CASE...]
 #
