@@ -15,7 +15,7 @@ mkfifo "$work/started"
 # expect_rows ROW...: the output ends with these names and results
 expect_rows() {
     local got
-    got=$(tail -n $# "$work/out" | sed -E 's/ +([0-9]+ .*|- *)$//; s/ +/ /')
+    got=$(tail -n $# "$work/out" | sed -E 's/ +([0-9]+ .*|- *)$//; s/ +/ /g')
     [[ $got == "$(printf '%s\n' "$@")" ]] || fail "expected the rows $*, but got: $(cat "$work/out")"
 }
 
@@ -31,19 +31,25 @@ expect_rows 'green passed'
 ! ci/full red endless 'gr*' >"$work/out" || fail "a red check does not fail ci/full"
 expect_rows 'red FAILED' 'endless TIMED OUT' 'green passed'
 
-export SEEDLOG_CI_RECORD=$work/record.md
-printf '%s\n' '# Results' '|---|' '| gone | 1 | passed | 1 |' '| red | 1 | passed | 1 |' '| waiting | 1 | passed | 1 |' >"$SEEDLOG_CI_RECORD"
+export SEEDLOG_CI_RECORD=$work/record.tsv
+{ echo '# Results' && printf '%s\tpassed\t2001-01-01\t-\t1\n' gone red waiting; } >"$SEEDLOG_CI_RECORD"
 ! ci/full --record red green >"$work/out" || fail "a red check does not fail ci/full --record"
-[[ $(cut -d'|' -f2,4 "$SEEDLOG_CI_RECORD" | paste -sd,) == '# Results,---, red | FAILED , endless | not run , green | passed , waiting | passed ' ]] \
+[[ $(cut -f1,2 "$SEEDLOG_CI_RECORD" | tr '\t' ' ' | paste -sd,) == '# Results,red FAILED,green passed,waiting passed' ]] \
     || fail "the record is: $(cat "$SEEDLOG_CI_RECORD")"
 
 printf '%s\t%s\t%s\n' old 1 true long 9 true new 1 true >>"$SEEDLOG_CI_CHECKS"
-echo "| old | $(git rev-parse HEAD) | passed | 1 |" >>"$SEEDLOG_CI_RECORD"
+printf 'old\tpassed\t2001-01-01\t-\t1\n' >>"$SEEDLOG_CI_RECORD"
 ci/full --stalest 5 old long new >"$work/out" || fail "green checks fail ci/full --stalest"
 expect_rows 'new passed' 'old passed'
 ci/full --stalest 10 long old new >"$work/out" || fail "a resumed run fails"
-# In a modified checkout, no result counts as current.
-! git diff --quiet HEAD -- . ':!specs/results' || expect_rows 'long passed'
+expect_rows 'name result seconds log' 'long passed'
+
+printf 'model\t1\ttrue\tLICENSE\n' >>"$SEEDLOG_CI_CHECKS"
+ci/full --record model >"$work/out" && ci/full model green >"$work/out" || fail "an unchanged check fails ci/full"
+expect_rows 'model unchanged' 'green passed'
+sed -i 's/LICENSE/NOTICE/' "$SEEDLOG_CI_CHECKS"
+ci/full model >"$work/out"
+expect_rows 'model passed'
 
 printf '%s\t1\t%s\n' builder "build_once it mkdir $work/built" user "build_once it false" >>"$SEEDLOG_CI_CHECKS"
 ci/full builder user >"$work/out" || fail "two checks do not share a build"

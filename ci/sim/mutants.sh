@@ -18,7 +18,7 @@ source ci/lib/sim-tests.sh
 
 TRIAL_MINUTES=15
 logs=target/mutants
-REMEMBERED=specs/results/mutant-seeds.tsv
+REMEMBERED=ci/sim/mutant-seeds.tsv
 share=1/1 from=1 only_list=false is_recorded=${SEEDLOG_CI_RECORDING:-false}
 while [[ ${1:-} == --* ]]; do
     case $1 in
