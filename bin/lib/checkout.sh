@@ -2,37 +2,29 @@
 # The launcher defines `home`, `s3_path`, `adapter_path` and `die`.
 # shellcheck shell=bash
 
+# shellcheck source=bin/lib/maven.sh
+source "$home/bin/lib/maven.sh"
+
 is_built() {
     [[ -f $1 && -d $home/net-real/cli/target/lib && -d $home/sim/cli/target/lib && -d $s3_path ]] || return 1
     [[ -z $(find "$home"/{.,core,core/*,histories,net-real{,/*,/cli/*},net-sim,sim,sim/{cli,registry}}/{pom.xml,src/main} \
         -newer "$1" -print -quit 2>/dev/null) ]]
 }
 
-# Reduces Maven's output to its errors, and a line for each module.
-show_progress() {
-    local line module='^\[INFO\] Building (.*[^ ]) [^ ]+ +(\[[0-9]+/[0-9]+\])$'
-    while IFS= read -r line; do
-        if [[ $line =~ $module ]]; then
-            echo "  ${BASH_REMATCH[2]} ${BASH_REMATCH[1]}"
-        elif [[ $line != *\[@(INFO|WARNING)\]* ]]; then
-            echo "$line"
-        fi
-    done
-}
-
 # Builds a checkout if a source is newer than the last build. One build runs at a time. Sets `has_built`.
 build_if_needed() {
     local stamp=$home/sim/cli/target/.built
     is_built "$stamp" && return
-    mkdir -p "$home/sim/cli/target"
+    require_jdk || exit
+    mkdir -p "$home/sim/cli/target" || die $USAGE "the checkout needs a build, but $home is not writable"
     {
         if command -v flock >/dev/null; then flock 9; fi
         is_built "$stamp" && return
         echo "seedlog: building (once, and after each change)"
         rm -rf "$home/net-real/cli/target/lib" "$home/sim/cli/target/lib" "$s3_path" "$adapter_path" "$stamp"
         touch "$stamp.started"
-        (cd "$home" && ./mvnw -B -ntp -Plauncher,-lint package -pl sim/cli,net-real/s3,net-real/plugins -am) \
-            </dev/null 9>&- | show_progress || die $FAILURE "the build failed"
+        (cd "$home" && run_maven -Plauncher,-lint package -pl sim/cli,net-real/s3,net-real/plugins -am) \
+            9>&- || die $FAILURE "the build failed"
         mv "$stamp.started" "$stamp"
         has_built=true
     } >&2 9>"$home/sim/cli/target/.building"

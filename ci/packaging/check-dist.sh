@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks that the release is reproducible, and runs from any directory. It is built here and in a copy of the sources,
 # with the same bytes, and a read-only copy of it works. If a user lacks the permissions for a directory, the error
-# names it.
+# names it. The archive has no dead links, and the installation and upgrade guides work with it.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
@@ -10,7 +10,15 @@ source ci/lib/common.sh
 work=$(mktemp -d)
 trap 'chmod -R u+w "$work"; rm -rf "$work"' EXIT
 
-ci/packaging/dist >"$work/here"
+# A missing JDK fails each build before it starts.
+for build in ci/packaging/{dist,release,test-packages} bin/install-test-kit; do
+    ! JAVA_HOME=$work $build &>"$work/out" || fail "$build has succeeded without a JDK"
+    [[ $(<"$work/out") == "seedlog: $work/bin/java cannot be run;"*"JAVA_HOME to one" ]] \
+        || fail "$build without a JDK says: $(cat "$work/out")"
+done
+
+ci/packaging/dist 2>&1 >"$work/here" | tee "$work/progress"
+grep -qE '^  \[[0-9]+/[0-9]+\] ' "$work/progress" || fail "the build has printed no progress"
 copy_sources "$work/elsewhere"
 "$work/elsewhere/ci/packaging/dist" >"$work/there"
 diff "$work/here" "$work/there" || fail "the same sources gave two different releases"
@@ -19,6 +27,12 @@ echo "reproducible: $(cat "$work/here")"
 mkdir "$work/unpacked"
 tar -xzf target/dist/seedlog-*.tar.gz -C "$work/unpacked"
 seedlog=$(echo "$work"/unpacked/seedlog-*/bin/seedlog)
+for file in CHANGELOG.md SECURITY.md; do
+    [[ -s ${seedlog%/bin/seedlog}/$file ]] || fail "the release has no $file"
+done
+[[ $(stat -c %a "${seedlog%/bin/seedlog}/conf/server.properties") == 600 ]] || fail "the configuration is not private"
+ci/packaging/check-archive-links.py "${seedlog%/bin/seedlog}"
+ci/packaging/check-install.sh target/dist
 chmod -R a-w "$work/unpacked"
 export HOME=$work
 unset XDG_CACHE_HOME

@@ -32,6 +32,8 @@ expect 0 ""
 expect 2 "there is no command 'frobnicate'" frobnicate
 expect 2 "there is no option '--frobnicate'" start --frobnicate
 expect 2 "takes no arguments" build-cache now
+mkdir -m 777 "$work/public"
+SEEDLOG_CDS=$work/public/cache expect 5 "only you and root may write there" build-cache
 mkdir -p "$work/old-jdk/bin"
 install -m 755 /dev/null "$work/old-jdk/bin/java"
 echo 'JAVA_VERSION="24.0.2"' >"$work/old-jdk/release"

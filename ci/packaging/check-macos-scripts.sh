@@ -6,7 +6,7 @@ cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
 source ci/lib/common.sh
 
-SCRIPTS=(mvnw bin/{seedlog,plant,install-test-kit} ci/lib/{sim-tests,testkit}.sh ci/sim/examples.sh
+SCRIPTS=(mvnw bin/{seedlog,plant,install-test-kit,lib/maven.sh} ci/lib/{sim-tests,testkit}.sh ci/sim/examples.sh
     net-real/cli/src/main/resources/dev/seedlog/cli/help/completion.bash)
 BASH_4='\b(mapfile|readarray|coproc|globstar|lastpipe|inherit_errexit|BASHPID|EPOCH[A-Z]+|wait -n)\b|&>>|\|&|;&'
 BASH_4+='|(declare|local) -[a-z]*[Agnlu]|\$\{\w+(\[.\])?([,^]|@[A-Za-z])|\[-[0-9]+\]|\[\[ (! )?-v |[^$]\{\w+\}[<>]'

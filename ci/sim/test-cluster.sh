@@ -3,6 +3,7 @@
 #
 #   quick              the README's Python example, from the checkout
 #   packages           installs each built package into a clean environment, and runs the package's tests
+#   from-git           installs the packages from the last commit's Git URL: pip succeeds, and npm explains its failure
 #   examples [RUNS]    every faulty example fails, and every fixed example passes, in each of 20 runs
 #   clients [SEEDS]    each client connects to secured clusters, and runs through random faults with 2 seeds
 set -euo pipefail
@@ -22,8 +23,7 @@ use_checkout() {
 }
 
 use_conda_python() {
-    use_conda pytest "python-confluent-kafka=$CONDA_CONFLUENT_KAFKA" pytest pytest-xdist pip setuptools wheel \
-        pytest-asyncio anyio trio
+    use_conda pytest "python-confluent-kafka=$CONDA_CONFLUENT_KAFKA" pytest pytest-xdist pip pytest-asyncio anyio trio
 }
 
 # conda-forge only has aiokafka for Python 3.10, so it needs its own environment. Use its programs by their paths.
@@ -34,7 +34,7 @@ install_python_clients() {
 
 build_examples() {
     cp -r sim/examples/node "$work/"
-    (cd "$work/node" && npm install "$root/sim/node")
+    (cd "$work/node" && npm install --ignore-scripts "$root/sim/node")
     need_package golang-go
     need_package golang-github-shopify-sarama-dev
     export GO111MODULE=off GOPATH=/usr/share/gocode GOCACHE=$root/target/go-cache CGO_CFLAGS=-w
@@ -126,24 +126,49 @@ check_cache() {
     done
 }
 
-packages() {
-    local kind path
-    use_conda_python
-    ci/packaging/test-packages
-    # A PATH with everything except Java and bash.
+# link_programs_except PATTERN...: fills $work/bin, for a PATH with all other programs
+link_programs_except() {
+    local pattern
     mkdir "$work/bin"
     ln -s /usr/bin/* "$work/bin/"
     ln -sf "$(command -v node)" "$work/bin/"
-    rm -f "$work"/bin/{java*,bash}
+    for pattern in "$@"; do find "$work/bin" -name "$pattern" -delete; done
+}
+
+# The installations have no package index, and run outside the checkout.
+from_git() {
+    local url=git+file://$root source
+    use_conda_python
+    link_programs_except 'java*'
+    python -m venv --system-site-packages "$work/project"
+    cp -r sim/examples/python-basics "$work/project/"
+    cd "$work/project"
+    expect 'install a JDK 25' \
+        -- env -u JAVA_HOME PATH="$work/bin" bin/pip install --no-index "$url#subdirectory=sim/python"
+    bin/pip install --verbose --no-index "$url#subdirectory=sim/python" 2>&1 | tee "$work/pip.log"
+    grep -qE '\[[0-9]+/[0-9]+\] ' "$work/pip.log" || fail "pip has not shown the build's progress"
+    bin/python -m pytest python-basics/test_round_trip.py
+    echo '{}' >package.json
+    for source in "$url" "$url#::path:sim/node" "$root/sim/node"; do
+        expect 'ci/packaging/test-packages node' -- npm install --offline "$source"
+    done
+}
+
+packages() {
+    local kind path runners
+    use_conda_python
+    ci/packaging/test-packages
+    link_programs_except 'java*' bash
     for kind in portable linux-x64; do
         [[ $kind == portable ]] && path=$PATH || path=$work/bin
+        # One package gets the latest tools, and the other gets the oldest supported tools.
+        [[ $kind == portable ]] && runners=(typescript@7 jest@30 vitest@5) || runners=(typescript@5 jest@29 vitest@3)
         python -m venv --system-site-packages "$work/$kind"
         cp -r sim/python/tests sim/node/test "$work/$kind/"
         (
             cd "$work/$kind"
             bin/pip install --quiet --no-index "$root/target/packages/$kind"/*.whl
-            npm install --prefix . "$root/target/packages/$kind"/*.tgz typescript@5 @types/node@26 jest@29 vitest@3 \
-                kafkajs@2.2.4
+            npm install --prefix . "$root/target/packages/$kind"/*.tgz "${runners[@]}" @types/node@26 kafkajs@2.2.4
             npx tsc --strict --noEmit --module nodenext test/types.mts
             env -u JAVA_HOME PATH="$path" bin/python -m pytest -n 2 tests
             env -u JAVA_HOME PATH="$path" node --test-reporter=spec --test test/*.test.js
@@ -160,6 +185,7 @@ packages() {
     expect 'install a JDK 25' -- env -u JAVA_HOME PATH="$work/bin" node -e 'require("seedlog-test").startCluster()'
 }
 
-[[ ${1:-} =~ ^(quick|packages|examples|clients)$ ]] || fail "usage: $0 quick|packages|examples [RUNS]|clients [SEEDS]"
-"$@"
+[[ ${1:-} =~ ^(quick|packages|from-git|examples|clients)$ ]] \
+    || fail "usage: $0 quick|packages|from-git|examples [RUNS]|clients [SEEDS]"
+"${1/-/_}" "${@:2}"
 echo "ok: $1"

@@ -85,6 +85,7 @@ function buildCache() {
   fs.mkdirSync(dirname(cache), { mode: 0o755, recursive: true });
   const folder = fs.mkdtempSync(`${cache}.`);
   try {
+    console.error('Building the class cache, which takes a few seconds.');
     const built = join(folder, 'cache');
     const option = `-XX:AOTCacheOutput=${built}`;
     const run = spawnSync(java, [...args, option, 'dev.seedlog.sim.cli.TestClusterTraining'], { env: {} });

@@ -25,7 +25,7 @@ for (const [runner, { spec, config }] of Object.entries(RUNNERS)) {
     for (const name of ['a', 'b', 'c']) copyFileSync(join(__dirname, spec), join(cwd, `${name}.test${extname(spec)}`));
     writeFileSync(join(cwd, `${runner}.config.mjs`), `export default ${JSON.stringify(config)}`);
     const program = join(__dirname, '..', 'node_modules', '.bin', runner);
-    const options = runner === 'jest' ? ['--no-cache'] : ['--run', '--minWorkers=2'];
+    const options = runner === 'jest' ? ['--no-cache'] : ['--run'];
     const run = spawnSync(program, ['--maxWorkers=2', ...options], { cwd, env: { ...process.env, NO_COLOR: '1' } });
     const output = `${run.stdout}${run.stderr}`;
     assert.match(output, /Tests:? +6 failed\W+6 passed/);

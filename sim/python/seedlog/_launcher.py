@@ -8,6 +8,7 @@ import re
 import shutil
 import stat
 import subprocess
+import sys
 import tempfile
 from pathlib import Path
 
@@ -104,6 +105,7 @@ def build_cache() -> Path:
     cache = installation.cache
     cache.parent.mkdir(mode=0o755, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=cache.parent) as folder:
+        print("Building the class cache, which takes a few seconds.", file=sys.stderr)
         built = Path(folder, "cache")
         training = [*installation.jvm, f"-XX:AOTCacheOutput={built}", "dev.seedlog.sim.cli.TestClusterTraining"]
         run = subprocess.run(training, env={}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
