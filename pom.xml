@@ -55,8 +55,8 @@
     <test.jvm.flags>${test.agent} --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Xms1g -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:C1InlineStackLimit=40 -XX:ReservedCodeCacheSize=480m</test.jvm.flags>
     <test.log.level>info</test.log.level>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- The number of test JVMs at a time. -->
-    <forkCount>2</forkCount>
+    <!-- The number of test JVMs per module. A JVM needs seconds to load a node, so only large modules use two. -->
+    <forkCount>1</forkCount>
     <!-- ci/build/slow-tests.sh runs the slow tests. The windows check runs the other-platform tests. -->
     <excludedGroups>slow,other-platform</excludedGroups>
   </properties>
@@ -408,7 +408,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Runs Checkstyle, Error Prone, NullAway and doclint. ci/build/static-analysis.sh runs this profile. -->
+      <!-- Runs Checkstyle, Error Prone, NullAway and doclint. Error Prone needs the exports in .mvn/jvm.config. -->
       <id>static-analysis</id>
       <build>
         <plugins>
@@ -423,7 +423,6 @@
               <execution>
                 <id>default-compile</id>
                 <configuration>
-                  <fork>true</fork>
                   <annotationProcessorPaths>
                     <path>
                       <groupId>com.google.errorprone</groupId>
@@ -442,19 +441,6 @@
                     <arg>--should-stop=ifError=FLOW</arg>
                     <!-- Generated readers and writers check nullness at run time, by the version of the message. -->
                     <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:OperatorPrecedence:ERROR -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CheckContracts=true -XepOpt:NullAway:ExcludedFieldAnnotations=dev.seedlog.base.LateInit</arg>
-                    <arg>-J-Xmx1g</arg>
-                    <arg>-J-XX:TieredStopAtLevel=1</arg>
-                    <arg>-J-XX:+UseSerialGC</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

@@ -14,6 +14,7 @@
   <description>All logic, written against an abstract clock, network and disk.</description>
 
   <properties>
+    <forkCount>2</forkCount>
     <rules.determinism.skip>false</rules.determinism.skip>
   </properties>
 

@@ -14,6 +14,7 @@
   <description>Runs nodes in the simulated world: workloads, fault plans, invariants.</description>
 
   <properties>
+    <forkCount>2</forkCount>
     <!-- Thousands of simulated nodes start in these tests. Pass -Dtest.log.level=info to see their logs. -->
     <test.log.level>warn</test.log.level>
   </properties>

@@ -32,6 +32,8 @@ await_background() {
     local status=0
     wait "$background" || status=$?
     cat "$background_log"
+    rm -f "$background_log"
+    trap - EXIT
     return $status
 }
 
@@ -83,6 +85,12 @@ verify() {
     summarize "$1" || status=1
     ((status == 0)) || print_failed_logs "$1"
     return $status
+}
+
+# The README's test command with static analysis. The analyzers see only what javac compiles, so all classes must go.
+verify_and_analyze() {
+    git ls-files '*pom.xml' | sed 's|pom.xml$|target/classes|' | xargs rm -rf
+    verify . -Pstatic-analysis
 }
 
 # verify_only ARGUMENTS OF MAVEN: runs the tests that these select, in all modules, and sums up only their reports

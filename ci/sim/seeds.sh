@@ -3,7 +3,7 @@
 # the history of its clients is checked. One seed in 50 runs twice. A seed with a known failure is skipped, as
 # specs/regressions/open/README.md explains. The arguments are those of `seedlog sim`:
 #
-#   ci/sim/seeds.sh --seeds 1..200     the seeds of the gate
+#   ci/sim/seeds.sh --seeds 1..100     the seeds of the gate
 #   ci/sim/seeds.sh --seeds 1..300 --focus everything --require-coverage
 #                                      also fails if a fault, situation or rare path never occurred
 set -euo pipefail

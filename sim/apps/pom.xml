@@ -18,7 +18,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <clients.version>${kafka.version}</clients.version>
     <h2.version>2.6.260</h2.version>
-    <forkCount>1</forkCount>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@
   <description>Tests of entire nodes and clusters, comparisons with Apache Kafka, and architecture rules.</description>
 
   <properties>
+    <forkCount>2</forkCount>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Thousands of simulated nodes start in these tests. Pass -Dtest.log.level=info to see their logs. -->
@@ -48,6 +49,33 @@
     <dependency>
       <groupId>dev.seedlog</groupId>
       <artifactId>seedlog-histories</artifactId>
+    </dependency>
+    <!-- The architecture rules read the classes of these modules, so a parallel build must finish them first. -->
+    <dependency>
+      <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-s3</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-plugins</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

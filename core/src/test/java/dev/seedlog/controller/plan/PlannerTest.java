@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -236,6 +237,7 @@ class PlannerTest {
     }
 
     /** {@code -Dseedlog.planner.rounds=5} repeats the planning to warm up the JVM. Each round logs its CPU time. */
+    @Tag("slow")
     @Test
     void aHundredBrokersWithTwoHundredThousandReplicasArePlannedInSlices() {
         SeededRandom random = new SeededRandom(1);

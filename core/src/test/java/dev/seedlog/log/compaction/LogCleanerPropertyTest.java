@@ -15,7 +15,13 @@ class LogCleanerPropertyTest {
 
     private static final int MAX_OPERATIONS = 600;
 
+    @net.jqwik.api.Tag("slow")
     @Property(tries = 400, shrinking = ShrinkingMode.OFF)
+    void readersSeeTheNewestValueOfEachKeyInMoreRuns(@ForAll long seed) {
+        readersSeeTheNewestValueOfEachKey(seed);
+    }
+
+    @Property(tries = 100, shrinking = ShrinkingMode.OFF)
     void readersSeeTheNewestValueOfEachKey(@ForAll long seed) {
         new CleaningRun(seed, new CleaningRun.Totals()).run(0);
     }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checker gives the same results as a search over all orders. */
@@ -233,6 +234,7 @@ class RegisterCheckerTest {
         };
     }
 
+    @Tag("slow")
     @Test
     void aHundredThousandCompareAndSetsAreCheckedBySearchAsWell() {
         for (int range : new int[] {5, Integer.MAX_VALUE}) {

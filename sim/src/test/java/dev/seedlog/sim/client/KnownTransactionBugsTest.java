@@ -12,6 +12,7 @@ import dev.seedlog.sim.client.TransactionFixture.Writer;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -152,6 +153,7 @@ class KnownTransactionBugsTest {
     }
 
     /** KAFKA-18660 */
+    @Tag("slow")
     @Test
     void theLastEpochOfAProducerIdIsFollowedByAnotherId() {
         // The oracle reads the coordinator's active segment after each of the 32,000 transactions.

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Faults find their windows, and an append in its window is lost. */
 class WindowFaultsTest {
 
+    @Tag("slow")
     @Test
     void eachStepOfAMoveAndEachKindOfFileIsHit() {
         Plan plan = PlanFile.parse("""

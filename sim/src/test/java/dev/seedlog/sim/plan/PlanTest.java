@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plans and faults are values, and a run is a function of them. */
@@ -61,6 +62,7 @@ class PlanTest {
         assertEquals(EnumSet.allOf(FaultKind.class), generated);
     }
 
+    @Tag("slow")
     @Test
     void aTieredPlanReadsUploadedRecordsAndShrinksToOneWithoutAStore() {
         Plan tiered = LongStream.iterate(1, seed -> seed + 1).mapToObj(PlanGenerator::generate)

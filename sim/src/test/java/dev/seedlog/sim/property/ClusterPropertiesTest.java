@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.statistics.Statistics;
@@ -45,6 +46,7 @@ import net.jqwik.api.statistics.Statistics;
 @AddLifecycleHook(value = FixedTries.class, propagateTo = PropagationMode.ALL_DESCENDANTS)
 public class ClusterPropertiesTest extends PlanArbitraries {
 
+    @Tag("slow")
     @Property
     void acknowledgedRecordsSurvive(@ForAll("clusters") SimTopology cluster, @ForAll("faults") List<Fault> faults,
             @ForAll("records") WorkloadPlan workload, @ForAll("settings") RunSettings settings,
@@ -53,6 +55,7 @@ public class ClusterPropertiesTest extends PlanArbitraries {
         cover("acknowledged records", result.totals().get(Count.ACKED_RECORDS) > 0);
     }
 
+    @Tag("slow")
     @Property
     void committedMetadataSurvives(@ForAll("quorums") SimTopology cluster,
             @ForAll("controllerFaults") List<Fault> faults, @ForAll("administrators") WorkloadPlan workload,
@@ -61,6 +64,7 @@ public class ClusterPropertiesTest extends PlanArbitraries {
         cover("failover of the controller", result.totals().get(Count.ELECTIONS) > 1);
     }
 
+    @Tag("slow")
     @Property
     void groupsKeepOffsetsAndShareNoPartition(@ForAll("clusters") SimTopology cluster,
             @ForAll("groupFaults") List<Fault> faults, @ForAll("groups") WorkloadPlan workload,
@@ -69,6 +73,7 @@ public class ClusterPropertiesTest extends PlanArbitraries {
         cover("offset commits", result.totals().get(Count.COMMITS) > 0);
     }
 
+    @Tag("slow")
     @Property
     void transactionsAreAtomic(@ForAll("clusters") SimTopology cluster,
             @ForAll("transactionFaults") List<Fault> faults, @ForAll("transactions") WorkloadPlan workload,

@@ -46,6 +46,7 @@ class SeedRunTest {
 
     private static final int SEEDS = 60;
 
+    @Tag("slow")
     @Test
     void aSeedIsTheSameRunEachTime() {
         SeedResult first = SeedRun.run(11);

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,6 +28,7 @@ class RecoveryPropertyTest {
         return LongStream.rangeClosed(1, Integer.getInteger("seedlog.properties.tries", 4));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("seeds")
     void acknowledgedRecordsSurviveARecoveryFromACopyOfAnyAge(long seed) {

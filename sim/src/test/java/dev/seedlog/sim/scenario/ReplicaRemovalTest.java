@@ -23,8 +23,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -98,19 +99,34 @@ class ReplicaRemovalTest {
     }
 
     /** Each remaining replica fails alone, and then all of them fail together. */
-    static List<Arguments> failures() {
+    static List<Arguments> lossesOfAll() {
+        return failures(remaining -> List.of(remaining));
+    }
+
+    static List<Arguments> lossesOfOne() {
+        return failures(remaining -> remaining.size() > 1 ? remaining.stream().map(List::of).toList() : List.of());
+    }
+
+    /** @param victims returns the sets of brokers that lose data, given the replicas that remain after a removal */
+    private static List<Arguments> failures(Function<List<Integer>, List<List<Integer>>> victims) {
         List<Arguments> cases = new ArrayList<>();
         for (Removal removal : Removal.values()) {
             for (Loss loss : Loss.values()) {
-                Stream.concat(removal.remaining.stream().map(List::of), Stream.of(removal.remaining)).distinct()
-                        .forEach(victims -> cases.add(arguments(removal, loss, victims)));
+                victims.apply(removal.remaining).forEach(each -> cases.add(arguments(removal, loss, each)));
             }
         }
         return cases;
     }
 
+    @Tag("slow")
     @ParameterizedTest
-    @MethodSource("failures")
+    @MethodSource("lossesOfOne")
+    void committedRecordsSurviveAnUndetectedLossOnOneBroker(Removal removal, Loss loss, List<Integer> victims) {
+        committedRecordsSurviveAnUndetectedLoss(removal, loss, victims);
+    }
+
+    @ParameterizedTest
+    @MethodSource("lossesOfAll")
     void committedRecordsSurviveAnUndetectedLoss(Removal removal, Loss loss, List<Integer> victims) {
         try (var t = prepare(removal)) {
             victims.forEach(id -> loss.inject(t.node(id)));

@@ -5,12 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,12 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 class DocumentsAreLinkedTest {
 
     private static final Path INDEX = Project.ROOT.resolve("specs/README.md");
-    /** These folders are not committed. The build and running nodes change them during the test. */
-    private static final Set<String> SKIPPED = Set.of(".git", "target", "data", "node_modules");
 
     @Test
     void eachRelativeLinkAndAnchorResolves() throws IOException {
-        List<Path> documents = documentsIn(Project.ROOT);
+        List<Path> documents = Project.files().stream().filter(MarkdownFile::isMarkdown).toList();
         assertTrue(documents.contains(INDEX), documents::toString);
         List<String> broken = new ArrayList<>();
         for (Path document : documents) {
@@ -46,20 +41,5 @@ class DocumentsAreLinkedTest {
                 """);
         assertEquals(List.of("gone.md", "gone.png", "other.md#code", "#twice", "gone-too.md"),
                 MarkdownFile.read(page).brokenLinks());
-    }
-
-    private static List<Path> documentsIn(Path folder) throws IOException {
-        List<Path> documents = new ArrayList<>();
-        try (Stream<Path> entries = Files.list(folder)) {
-            for (Path entry : entries.sorted().toList()) {
-                if (MarkdownFile.isMarkdown(entry)) {
-                    documents.add(entry);
-                } else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
-                        && !SKIPPED.contains(entry.getFileName().toString())) {
-                    documents.addAll(documentsIn(entry));
-                }
-            }
-        }
-        return documents;
     }
 }

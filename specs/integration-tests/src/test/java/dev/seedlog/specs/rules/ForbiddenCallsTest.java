@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,7 @@ class ForbiddenCallsTest {
         assertDoesNotThrow(() -> check(body));
     }
 
+    @Tag("slow")
     @Test
     void coreAndTheSimulatedWorldMakeNoForbiddenCall() {
         assertDoesNotThrow(() -> {

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,11 +40,9 @@ class NodesStartInAClusterTest {
 
     @Test
     void noTestStartsANodeByItself() throws IOException {
-        List<Path> tests;
-        try (Stream<Path> files = Files.walk(Project.ROOT)) {
-            tests = files.filter(file -> file.toString().contains("/src/test/") && file.toString().endsWith(".java"))
-                    .filter(file -> !file.endsWith(getClass().getSimpleName() + ".java")).toList();
-        }
+        List<Path> tests = Project.files().stream()
+                .filter(file -> file.toString().contains("/src/test/") && file.toString().endsWith(".java"))
+                .filter(file -> !file.endsWith(getClass().getSimpleName() + ".java")).toList();
         assertTrue(tests.stream().anyMatch(file -> file.endsWith("SimulatedClusterTest.java")), "no tests were found");
         assertEquals(List.of(), startingNodes(tests),
                 "start nodes with ClusterDriver.simulated(seed) or ClusterDriver.real()");

@@ -3,12 +3,16 @@ package dev.seedlog.specs.rules;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The folders of the project, and the compiled classes in them. */
@@ -26,6 +30,7 @@ final class Project {
                     "sim/testkit",
                     "sim/registry", "sim/apps");
 
+    private static final Set<String> UNCOMMITTED = Set.of(".git", "target", "data", "node_modules");
     private static final Map<String, Optional<String>> MODULES_BY_URI = new HashMap<>();
 
     private Project() {
@@ -35,6 +40,25 @@ final class Project {
     static List<Path> folders(String name, List<String> modules) {
         return modules.stream().flatMap(Project::partsOf).map(part -> ROOT.resolve(part).resolve(name))
                 .filter(Files::isDirectory).toList();
+    }
+
+    /** The files of the checkout, without the folders that the build and running nodes change during a test. */
+    static List<Path> files() throws IOException {
+        return filesIn(ROOT);
+    }
+
+    private static List<Path> filesIn(Path folder) throws IOException {
+        List<Path> files = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (Path entry : entries.sorted().toList()) {
+                if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    files.add(entry);
+                } else if (!UNCOMMITTED.contains(entry.getFileName().toString())) {
+                    files.addAll(filesIn(entry));
+                }
+            }
+        }
+        return files;
     }
 
     /** Imports the compiled classes of some modules; a module without any has no folder. */

@@ -22,7 +22,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -126,14 +125,13 @@ class SourceRulesTest {
         String list = all.substring(all.indexOf("-->", all.indexOf("Exceptions from")) + "-->".length(),
                 all.indexOf(END_OF_EXCEPTIONS));
         assertEquals("", EXCEPTION.matcher(list).replaceAll("").strip(), "a reason, one limit and one file");
+        List<Path> files = Project.files();
         for (MatchResult exception : EXCEPTION.matcher(list).results().toList()) {
             String name = exception.group(2) + ".java";
-            try (Stream<Path> files = Files.walk(Project.ROOT)) {
-                Path file = files.filter(path -> path.endsWith(name) && path.toString().contains("/src/")).findFirst()
-                        .orElseThrow(() -> new AssertionError(name + " does not exist"));
-                assertTrue(broken("src/test/java/p/Unlisted.java", Files.readString(file)).contains(exception.group(1)),
-                        name + " keeps the limit: remove its exception");
-            }
+            Path file = files.stream().filter(path -> path.endsWith(name) && path.toString().contains("/src/"))
+                    .findFirst().orElseThrow(() -> new AssertionError(name + " does not exist"));
+            assertTrue(broken("src/test/java/p/Unlisted.java", Files.readString(file)).contains(exception.group(1)),
+                    name + " keeps the limit: remove its exception");
         }
     }
 

@@ -44,7 +44,7 @@ class StoredStateWorkTest extends SingleNodeTest {
     @Override
     protected void configure(SimulatedCluster.Builder builder) {
         builder.config("seedlog.event.loop.max.work", "1000").config("offsets.topic.num.partitions", "50")
-                .config("offsets.retention.minutes", "1")
+                .config("seedlog.metrics.partitions", "false").config("offsets.retention.minutes", "1")
                 .config("offsets.retention.check.interval.ms", String.valueOf(CHECK_INTERVAL_MS))
                 .config("transactional.id.expiration.ms", "1000")
                 .config("transaction.remove.expired.transaction.cleanup.interval.ms",
