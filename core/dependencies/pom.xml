@@ -28,7 +28,8 @@
     <edn.version>0.7.1</edn.version>
     <error-prone.version>2.54.0</error-prone.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
+    <jackson2.version>2.23.1</jackson2.version>
     <jose4j.version>0.9.7</jose4j.version>
     <!-- Later versions print a message for AI agents into the output of tests. -->
     <jqwik.version>1.9.3</jqwik.version>
@@ -37,7 +38,7 @@
     <kafka.version>4.4.0</kafka.version>
     <lz4.version>1.17.1</lz4.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.37.1</protobuf.version>
     <!-- Kafka's version, so that both brokers accept the same subscription patterns. -->
@@ -194,10 +195,17 @@
         <version>${edn.version}</version>
       </dependency>
       <dependency>
-        <!-- Kafka's jars bring additional modules of Jackson into our tests, and all must have one version. -->
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <!-- Avro and Kafka's jars need Jackson 2, whose modules must all have one version. -->
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson2.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -16,6 +16,8 @@
 
   <dependencies>
     <dependency>
+      <!-- Jackson 2, which Avro needs. Jackson 3's databind fails with the older jackson-annotations of an application
+           that uses Jackson 2, such as one with Spring Boot 3. -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

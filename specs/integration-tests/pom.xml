@@ -155,6 +155,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Jackson 2, because the tests exchange JSON trees with Kafka's message converters. -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>

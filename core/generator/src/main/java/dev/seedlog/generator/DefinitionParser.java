@@ -2,10 +2,6 @@ package dev.seedlog.generator;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,12 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Parses a Kafka message definition file, which is JSON with {@code //} comments. */
 final class DefinitionParser {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
-            .configure(JsonParser.Feature.ALLOW_COMMENTS, true)
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
             .build();
 
     private final String file;
@@ -48,7 +48,7 @@ final class DefinitionParser {
     static JsonNode readJson(String file, String text) {
         try {
             return MAPPER.readTree(text);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new DefinitionException(file, "is not JSON: " + e.getOriginalMessage(), e);
         }
     }
@@ -57,7 +57,7 @@ final class DefinitionParser {
         String name = DefinitionValues.text(json, "name", file);
         MessageKind kind = MessageKind.named(DefinitionValues.text(json, "type", file));
         if (kind == null) {
-            throw new DefinitionException(file, "unknown type '" + json.get("type").asText() + "'");
+            throw new DefinitionException(file, "unknown type '" + json.get("type").asString() + "'");
         }
         Versions valid = DefinitionValues.versions(json, "validVersions", null, file);
         if (json.path("latestVersionUnstable").asBoolean(false)) {
@@ -75,7 +75,7 @@ final class DefinitionParser {
         }
         StructDefinition root = new StructDefinition(name, name, valid, fields(json, name, valid));
         List<String> listeners = new ArrayList<>();
-        json.path("listeners").forEach(listener -> listeners.add(listener.asText()));
+        json.path("listeners").forEach(listener -> listeners.add(listener.asString()));
         return new MessageDefinition(kind, json.path("apiKey").asInt(-1), valid, flexible.intersect(valid),
                 List.copyOf(listeners), root, List.copyOf(structs.values()));
     }

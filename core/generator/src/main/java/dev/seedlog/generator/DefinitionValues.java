@@ -1,7 +1,7 @@
 package dev.seedlog.generator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Helpers that read values from a JSON message definition. Error messages identify where the invalid value is. */
 final class DefinitionValues {
@@ -12,10 +12,10 @@ final class DefinitionValues {
     /** The text under a key, which must be there. */
     static String text(JsonNode node, String key, String place) {
         JsonNode value = node.get(key);
-        if (value == null || value.asText().isBlank()) {
+        if (value == null || value.asString("").isBlank()) {
             throw new DefinitionException(place, "has no " + key);
         }
-        return value.asText();
+        return value.asString();
     }
 
     /** The range under a key, or {@code otherwise}; if that is null the key must be there. */

@@ -1,11 +1,11 @@
 package dev.seedlog.generator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The definition of a protocol extension, which is a tagged field that Seedlog adds to Kafka's messages.
@@ -39,13 +39,13 @@ record ExtensionDefinition(String name, int tag, List<String> carriers, String a
         for (JsonNode node : DefinitionParser.readJson(file, text)) {
             String name = DefinitionValues.text(node, "name", file);
             String place = file + ": " + name;
-            int tag = node.path("tag").asInt();
+            int tag = node.path("tag").asInt(0);
             List<String> carriers = new ArrayList<>();
             for (JsonNode carrier : node.path("carriers")) {
-                if (tag < FIRST_TAG || !usedTags.add(carrier.asText() + " " + tag)) {
-                    throw new DefinitionException(place, "tag " + tag + " is not free in " + carrier.asText());
+                if (tag < FIRST_TAG || !usedTags.add(carrier.asString() + " " + tag)) {
+                    throw new DefinitionException(place, "tag " + tag + " is not free in " + carrier.asString());
                 }
-                carriers.add(carrier.asText());
+                carriers.add(carrier.asString());
             }
             all.add(new ExtensionDefinition(name, tag, carriers, DefinitionValues.text(node, "about", place),
                     parts(node.path("fields"), place, true)));
@@ -58,7 +58,7 @@ record ExtensionDefinition(String name, int tag, List<String> carriers, String a
         for (Map.Entry<String, JsonNode> field : fields.properties()) {
             JsonNode type = field.getValue();
             if (!type.isObject()) {
-                parts.add(new Part(field.getKey(), FieldType.parse(type.asText()), List.of()));
+                parts.add(new Part(field.getKey(), FieldType.parse(type.asString()), List.of()));
             } else if (isRoot) {
                 parts.add(new Part(field.getKey(), FieldType.parse("[]" + entryName(field.getKey(), fields)),
                         parts(type, place, false)));

@@ -1,6 +1,6 @@
 package dev.seedlog.generator;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /** Parses and validates one field of a message definition. */
 final class FieldParser {
@@ -10,7 +10,7 @@ final class FieldParser {
     private final Versions messageFlexible;
 
     FieldParser(String file, String owner, JsonNode node, Versions messageFlexible) {
-        this.place = file + ": " + owner + "." + node.path("name").asText("?");
+        this.place = file + ": " + owner + "." + node.path("name").asString("?");
         this.node = node;
         this.messageFlexible = messageFlexible;
     }
@@ -30,11 +30,11 @@ final class FieldParser {
         Versions versions = DefinitionValues.versions(node, "versions", tagged.isEmpty() ? null : tagged, place);
         Versions nullable = DefinitionValues.versions(node, "nullableVersions", Versions.NONE, place);
         if (!nullable.isEmpty() && !type.canBeNull()) {
-            throw new DefinitionException(place, "a field of type " + node.get("type").asText() + " cannot be null");
+            throw new DefinitionException(place, "a field of type " + node.get("type").asString() + " cannot be null");
         }
         Versions flexible = DefinitionValues.versions(node, "flexibleVersions", messageFlexible, place);
         // Kafka takes a JSON null for no default at all; only the text "null" means null.
-        String defaultText = node.path("default").isNull() ? "" : node.path("default").asText("");
+        String defaultText = node.path("default").isNull() ? "" : node.path("default").asString("");
         FieldDefinition field = new FieldDefinition(capitalized(name), type, versions, nullable, tag(tagged, versions),
                 flexible, node.path("ignorable").asBoolean(false),
                 defaultText);
@@ -67,7 +67,7 @@ final class FieldParser {
         }
         int number = node.get("tag").asInt(-1);
         if (number < 0) {
-            throw new DefinitionException(place, "tag '" + node.get("tag").asText() + "' is not a number from 0");
+            throw new DefinitionException(place, "tag '" + node.get("tag").asString("") + "' is not a number from 0");
         }
         return new Tag(number, tagged);
     }

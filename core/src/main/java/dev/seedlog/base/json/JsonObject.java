@@ -1,20 +1,21 @@
 package dev.seedlog.base.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * A JSON object that preserves the order of its members.
@@ -38,7 +39,7 @@ public final class JsonObject {
      * @throws JsonException if it contains anything else
      */
     public static JsonObject parse(String text) {
-        try (JsonParser parser = JSON.createParser(text)) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new JsonException("not a JSON object");
             }
@@ -47,13 +48,13 @@ public final class JsonObject {
                 throw new JsonException("there is text after the JSON object");
             }
             return object;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             // The rest of Jackson's message is about its own features.
             throw new JsonException("not JSON: " + String.valueOf(e.getMessage()).split("\\R| \\(start marker", 2)[0]);
         }
     }
 
-    private static JsonObject readObject(JsonParser parser) throws IOException {
+    private static JsonObject readObject(JsonParser parser) {
         JsonObject object = new JsonObject();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
@@ -63,7 +64,7 @@ public final class JsonObject {
         return object;
     }
 
-    private static @Nullable Object readValue(JsonParser parser) throws IOException {
+    private static @Nullable Object readValue(JsonParser parser) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> readObject(parser);
             case START_ARRAY -> {
@@ -73,7 +74,7 @@ public final class JsonObject {
                 }
                 yield list;
             }
-            case VALUE_STRING -> parser.getText();
+            case VALUE_STRING -> parser.getString();
             case VALUE_NUMBER_INT -> parser.getLongValue();
             case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
             case VALUE_TRUE -> true;
@@ -170,30 +171,32 @@ public final class JsonObject {
     @Override
     public String toString() {
         StringWriter text = new StringWriter();
-        try (JsonGenerator generator = JSON.createGenerator(text)) {
+        try (JsonGenerator generator = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             write(generator, this);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return text.toString();
     }
 
-    private static void write(JsonGenerator generator, Object value) throws IOException {
-        if (value instanceof JsonObject object) {
-            generator.writeStartObject();
-            for (Map.Entry<String, Object> member : object.members.entrySet()) {
-                generator.writeFieldName(member.getKey());
-                write(generator, member.getValue());
+    private static void write(JsonGenerator generator, @Nullable Object value) {
+        switch (value) {
+            case null -> generator.writeNull();
+            case JsonObject object -> {
+                generator.writeStartObject();
+                object.members.forEach((name, member) -> write(generator.writeName(name), member));
+                generator.writeEndObject();
             }
-            generator.writeEndObject();
-        } else if (value instanceof List<?> list) {
-            generator.writeStartArray();
-            for (Object element : list) {
-                write(generator, element);
+            case List<?> list -> {
+                generator.writeStartArray();
+                list.forEach(element -> write(generator, element));
+                generator.writeEndArray();
             }
-            generator.writeEndArray();
-        } else {
-            generator.writeObject(value);
+            case String text -> generator.writeString(text);
+            case Boolean flag -> generator.writeBoolean(flag);
+            case Double number -> generator.writeNumber(number);
+            case Float number -> generator.writeNumber(number);
+            case Number number -> generator.writeNumber(number.toString());
+            case byte[] bytes -> generator.writeBinary(bytes);
+            default -> throw new IllegalStateException("not a JSON value: " + value.getClass().getName());
         }
     }
 }
