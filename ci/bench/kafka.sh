@@ -23,7 +23,7 @@ bench_prepare() {
     fi
     NODE_KAFKA_CLASSPATH=$(<"$kafka")
     export NODE_KAFKA_CLASSPATH
-    # Kafka comes before the process driver, so that Kafka's clients get their own library versions, such as SLF4J 1.7.
+    # Kafka comes before the process driver, so that Kafka's clients get their own library versions.
     BENCH_CLASSPATH="$PWD/$classes:$NODE_KAFKA_CLASSPATH:$PWD/sim/cli/target/lib/*"
     if [[ ! -d $classes || -n $(find $sources sim/cli/target/lib "$kafka" -newer "$classes") ]]; then
         rm -rf "$classes" "$classes.new"

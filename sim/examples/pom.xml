@@ -11,7 +11,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <seedlog.version>0.1.0-SNAPSHOT</seedlog.version>
-    <kafka.version>4.3.1</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <spring-boot.version>4.2.1</spring-boot.version>
     <seedlog.options>"-javaagent:${settings.localRepository}/dev/seedlog/seedlog-test/${seedlog.version}/seedlog-test-${seedlog.version}.jar" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</seedlog.options>
     <!-- Short runs are faster with only the first JIT compiler. -->

@@ -11,6 +11,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <junit.version>6.1.3</junit.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <argLine>"-javaagent:${settings.localRepository}/dev/seedlog/seedlog-test/${seedlog.version}/seedlog-test-${seedlog.version}.jar" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
   </properties>
@@ -19,7 +20,7 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>5.12.2</version>
+      <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -99,6 +100,8 @@
       <id>retrytopics</id>
       <properties>
         <package>retrytopics</package>
+        <!-- The version that Spring Boot 3 manages. -->
+        <junit.version>5.12.2</junit.version>
       </properties>
       <dependencyManagement>
         <dependencies>
@@ -126,6 +129,7 @@
       <id>cloudstream</id>
       <properties>
         <package>cloudstream</package>
+        <spring-boot.version>4.2.1</spring-boot.version>
       </properties>
       <dependencyManagement>
         <dependencies>
@@ -142,7 +146,7 @@
         <dependency>
           <groupId>org.springframework.cloud</groupId>
           <artifactId>spring-cloud-starter-stream-kafka</artifactId>
-          <version>4.3.0</version>
+          <version>5.1.0</version>
         </dependency>
       </dependencies>
     </profile>
@@ -150,6 +154,8 @@
       <id>webflux</id>
       <properties>
         <package>webflux</package>
+        <!-- The version that Spring Boot 3 manages. -->
+        <junit.version>5.12.2</junit.version>
       </properties>
       <dependencyManagement>
         <dependencies>
@@ -192,7 +198,7 @@
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-clients</artifactId>
-          <version>3.9.1</version>
+          <version>4.4.0</version>
         </dependency>
       </dependencies>
     </profile>

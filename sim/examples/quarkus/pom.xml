@@ -10,7 +10,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <quarkus.version>3.33.1</quarkus.version>
+    <quarkus.version>3.33.2</quarkus.version>
     <argLine>"-javaagent:${settings.localRepository}/dev/seedlog/seedlog-test/${seedlog.version}/seedlog-test-${seedlog.version}.jar" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
   </properties>
 
