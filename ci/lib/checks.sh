@@ -90,7 +90,7 @@ verify() {
 # The README's test command with static analysis. The analyzers see only what javac compiles, so all classes must go.
 verify_and_analyze() {
     git ls-files '*pom.xml' | sed 's|pom.xml$|target/classes|' | xargs rm -rf
-    verify . -Pstatic-analysis
+    verify . -Pstatic-analysis --fail-at-end
 }
 
 # verify_only ARGUMENTS OF MAVEN: runs the tests that these select, in all modules, and sums up only their reports

@@ -2,7 +2,6 @@ package dev.seedlog.ci.cluster;
 
 import dev.seedlog.sim.driver.ChildProcesses;
 import dev.seedlog.sim.driver.NodeImplementation;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
