@@ -87,11 +87,14 @@ verify() {
     return $status
 }
 
-# The README's test command with static analysis. The analyzers see only what javac compiles, so all classes must go.
+# The README's test command with the compiler's analyzers. They see only what javac compiles, so all classes must go.
 verify_and_analyze() {
     git ls-files '*pom.xml' | sed 's|pom.xml$|target/classes|' | xargs rm -rf
-    verify . -Pstatic-analysis --fail-at-end
+    verify . -Pstatic-analysis -Dcheckstyle.skip --fail-at-end
 }
+
+# Checkstyle reads only sources, so it can run beside the build.
+check_style() { ./mvnw -B -ntp -q --threads 1 -Pstatic-analysis validate; }
 
 # verify_only ARGUMENTS OF MAVEN: runs the tests that these select, in all modules, and sums up only their reports
 verify_only() {
