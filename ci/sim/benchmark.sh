@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Measures how often seeds detect planted bugs per CPU hour; see specs/results/performance.md.
+# Measures how often seeds detect planted bugs per CPU hour; see specs/results/performance.md#simulator.
 # If a run is interrupted, running it again at the same commit continues with the remaining bugs.
 #
 #   ci/sim/benchmark.sh                  the twelve bugs of the benchmark, in about 100 CPU minutes
-#   ci/sim/benchmark.sh BUG...           these bugs of specs/testing/mutants.md
+#   ci/sim/benchmark.sh BUG...           these bugs, which bin/plant lists
 #   CPU_SECONDS=60 ci/sim/benchmark.sh   sets the CPU time per bug; the default is 480
 #   FROM=1 ci/sim/benchmark.sh           sets the first seed; use other seeds than the default for tuning
 set -euo pipefail

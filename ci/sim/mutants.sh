@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks that the simulator finds the planted bugs of specs/testing/mutants.md. Each trial of a bug prints one line as soon as it
+# Checks that the simulator finds the planted bugs (specs/testing/mutants.md). Each trial of a bug prints one line as soon as it
 # is decided, with the seed that found the bug. `ci/full --list` has the minutes of their parts.
 #
 #   ci/sim/mutants.sh                    all trials

@@ -80,6 +80,7 @@ final class LogAppender {
             RecordBatch batch = cursor.batch();
             AppendStatus status = log.producers().prepare(batch, next, origin);
             if (status != AppendStatus.APPENDED) {
+                // A Produce request has one batch per partition, so an append succeeds or fails completely (KIP-98).
                 Invariant.check(next == queuedEndOffset, "log-one-producer-batch", log.partition,
                         "a batch at offset %d is rejected, but the append began at %d", next, queuedEndOffset);
                 releaseViews();

@@ -124,6 +124,7 @@ public final class LogStorage {
     public void replaceSegments(List<Segment> replaced, Segment compacted, long compactedBelow) {
         assert state.rewrites.isRunning(SegmentRewrites.Kind.COMPACTION) : "only a compaction replaces segments";
         int number = state.segments.floor(replaced.get(0).baseOffset());
+        // Retention waits for a compaction, and a truncation into the compacted range cancels the compaction.
         Invariant.check(number >= 0 && number + replaced.size() < state.segments.size()
                 && state.segments.all().subList(number, number + replaced.size()).equals(replaced),
                 "log-cleaning-pinned", state.partition,

@@ -156,6 +156,7 @@ public final class OrderedOffsets {
 
     /** Raises the recovery point; a lower offset is ignored. */
     void advanceRecoveryPoint(long offset) {
+        // The recovery point advances after a flush, once the producer snapshots and leader epochs are durable.
         Invariant.check(offset <= flushedEnd, "log-recovery-point", partition,
                 "the recovery point moves to offset %d, but the log is flushed up to %d", offset, flushedEnd);
         recoveryPoint = Math.max(recoveryPoint, offset);

@@ -92,6 +92,7 @@ final class PageCacheTracker implements PageCache.ReadGuard {
 
     /** See {@link LogLookup#withoutBlocking}. */
     <T> T withoutBlocking(Supplier<T> lookup) {
+        // The rare path treats recent records as uncached, so a fetch waits for a prefetch that may hang or fail.
         distrustsAppends = log.context.faults().at("log.read.cold");
         scanned = null;
         expire();

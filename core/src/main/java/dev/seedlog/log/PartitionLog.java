@@ -154,6 +154,7 @@ public final class PartitionLog {
      * @throws LogDirectoryOffline if renaming it fails; then nothing is exchanged
      */
     public void exchangeFiles(PartitionLog copy, String directory) {
+        // The source log is not flushed any further until the copy is flushed to the same offset (KIP-113).
         Invariant.check(
                 copy.log.offsets.end() == log.offsets.end() && copy.log.offsets.flushedEnd() >= log.offsets.flushedEnd()
                         && copy.log.offsets.start() == log.offsets.start() && isQuiet() && copy.isQuiet(),
@@ -217,6 +218,7 @@ public final class PartitionLog {
     private void checkAppendable() {
         log.context.health().check();
         Invariant.check(!log.isClosed(), "log-open", log.partition, "cannot append to a closed log");
+        // Otherwise a power failure could bring back old batches in front of the new batches.
         Invariant.check(isAppendable(), "log-truncation-flushed", log.partition,
                 "cannot append before a truncation is durable");
     }
@@ -301,6 +303,7 @@ public final class PartitionLog {
 
     private void checkWritten() {
         log.context.health().check();
+        // Queued batches are written at the end of the event loop iteration that queued them.
         Invariant.check(storage.appender.isQueueEmpty(), "log-truncate-written", log.partition,
                 "queued records must be written before a truncation");
     }

@@ -91,6 +91,7 @@ public final class CommitQueue {
 
     private <A> void add(long commitOffset, long deadlineNanos, @Nullable A response, @Nullable Rejection rejection,
             Reply<A> reply) {
+        // Commands are processed in order and the log only grows, so a read sees all earlier commands.
         Invariant.check(commitOffset >= lastCommitOffset, "machine-commit-order",
                 "a response waits for offset %d, but the one before it for %d", commitOffset, lastCommitOffset);
         lastCommitOffset = commitOffset;

@@ -338,6 +338,7 @@ public final class StateMachineRunner<T> {
                 retryAtNanos = now + RETRY_NANOS;
             } else {
                 boolean isEmpty = decided.decision().records().isEmpty() && decided.decision().changes().isEmpty();
+                // Otherwise the timer would immediately fire again, in an endless loop.
                 Invariant.check(!isEmpty || machine.nextDeadlineNanos() > now, "machine-deadline",
                         "a deadline has passed without a decision");
             }

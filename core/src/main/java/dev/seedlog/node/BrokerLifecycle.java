@@ -437,6 +437,7 @@ public final class BrokerLifecycle {
         long intervalMs =
                 soon ? Math.min(UNFENCE_INTERVAL_MS, timing.heartbeatIntervalMs()) : timing.heartbeatIntervalMs();
         timer.startIn(urgent ? 0 : intervalMs * NANOS_PER_MS);
+        // The rare path sends no heartbeats until the controller has fenced the broker.
         if (state == State.RUNNING && !urgent && env.faults().at("broker.heartbeat.late")) {
             timer.startIn(2 * timing.sessionTimeoutMs() * NANOS_PER_MS);
         }

@@ -109,6 +109,7 @@ final class Following {
         if (offset >= state.log.endOffset()) {
             return false;
         }
+        // Leader Completeness: an elected leader has all committed records (Raft 5.4.1, 5.4.3).
         Invariant.check(offset >= state.highWatermark, "raft-committed-kept",
                 "the leader requests a truncation to offset %d, below the high watermark %d",
                 offset, state.highWatermark);

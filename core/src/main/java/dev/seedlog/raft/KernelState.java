@@ -139,6 +139,7 @@ final class KernelState {
 
     /** Advances the high watermark and reports it. */
     void commit(long offset) {
+        // A leader commits only what a majority has flushed, and a follower caps the offset at its log end (Raft 5.3).
         Invariant.check(offset <= log.endOffset(), "raft-commit",
                 "high watermark %d, but the log ends at %d", offset, log.endOffset());
         if (offset > highWatermark) {

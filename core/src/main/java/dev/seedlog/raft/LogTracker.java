@@ -54,7 +54,9 @@ final class LogTracker {
     }
 
     void appended(long newEndOffset, int epoch) {
+        // Otherwise a power failure could bring back old records in front of the new records.
         Invariant.check(!rewriting, "raft-truncate-first", "append before a truncation is durable");
+        // A leader's epoch is higher than all earlier epochs in its log (Raft 5.3, Log Matching).
         Invariant.check(epoch >= lastEpoch, "raft-epoch-order", "append in epoch %d after epoch %d", epoch,
                 lastEpoch);
         Invariant.check(newEndOffset > endOffset, "raft-append",
@@ -99,6 +101,7 @@ final class LogTracker {
     }
 
     void install(SnapshotId id) {
+        // A follower does not fetch while a truncation or an installation is pending (KIP-630).
         Invariant.check(!rewriting, "raft-install",
                 "snapshot installation before a truncation is durable");
         beginRewriting();

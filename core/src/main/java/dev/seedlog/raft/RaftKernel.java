@@ -309,6 +309,7 @@ public final class RaftKernel {
     }
 
     private void snapshotWritten(SnapshotId id) {
+        // The log cannot be truncated below a snapshot (Raft 7, KIP-630).
         Invariant.check(id.endOffset() <= state.highWatermark, "raft-snapshot-committed",
                 "snapshot up to offset %d, above the high watermark %d", id.endOffset(), state.highWatermark);
         state.controls.forgetBefore(id.endOffset());

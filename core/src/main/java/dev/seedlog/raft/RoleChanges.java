@@ -46,6 +46,7 @@ final class RoleChanges {
     void toUnattached(int epoch, int leaderId, long electionDeadline) {
         QuorumState old = state.quorum.state();
         ReplicaKey voted = epoch == old.epoch() ? old.voted() : ReplicaKey.NONE;
+        // Messages from older epochs are rejected or ignored before any role change (Raft 5.1).
         Invariant.check(epoch >= old.epoch(), "raft-epoch", "the epoch went back from %d to %d", old.epoch(), epoch);
         state.quorum.update(new QuorumState(epoch, leaderId, voted));
         enter(new UnattachedState(state.isVoter() ? electionDeadline : RaftOutput.NO_DEADLINE), Endpoints.NONE, -1);
@@ -73,6 +74,7 @@ final class RoleChanges {
     }
 
     void toProspective() {
+        // A removed voter still counts until it knows that its removal is committed (Raft dissertation 4.2.2).
         Invariant.check(state.isVoter(), "raft-voter", "an observer started an election");
         Endpoints endpoints = state.isRole(RaftRole.FOLLOWER) ? state.leaderEndpoints : Endpoints.NONE;
         NomineeState nominee = new NomineeState(RaftRole.PROSPECTIVE, state.voters(), state.newElectionDeadline());
@@ -91,6 +93,7 @@ final class RoleChanges {
      * Becomes the leader, after the won election is durable. The first record of the epoch is its LeaderChange record.
      */
     void toLeader(List<Integer> grantingVoters) {
+        // Otherwise a crash could erase the election, and the replica could vote again in this epoch (Raft 5.2).
         Invariant.check(state.quorum.isFlushed() && state.quorum.state().leaderId() == state.localId(),
                 "raft-lead-flushed", "became leader before quorum-state was durable");
         assert !state.log.isRewriting() : "a leader cannot start during a truncation";
@@ -133,6 +136,7 @@ final class RoleChanges {
     void toFollower(int epoch, int leaderId, Endpoints endpoints) {
         QuorumState old = state.quorum.state();
         Invariant.check(epoch >= old.epoch(), "raft-epoch", "the epoch went back from %d to %d", old.epoch(), epoch);
+        // A message that wrongly names this replica as the leader is rejected earlier (KIP-595).
         Invariant.check(leaderId != state.localId(), "raft-follow-self", "follows itself");
         ReplicaKey voted = epoch == old.epoch() ? old.voted() : ReplicaKey.NONE;
         state.quorum.update(new QuorumState(epoch, leaderId, voted));

@@ -161,6 +161,7 @@ final class VoterChanges {
 
     /** Appends a new voter set. */
     private long append(LeaderState leader, VoterSet voters) {
+        // Every majority of the old voters must overlap every majority of the new voters (Raft dissertation 4.1).
         Invariant.check(state.voters().hasOverlappingMajority(voters), "raft-voters-overlap",
                 "the voter sets differ by more than one voter");
         long offset = state.log.endOffset();

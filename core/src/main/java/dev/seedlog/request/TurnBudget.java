@@ -186,6 +186,7 @@ public final class TurnBudget {
     }
 
     private long nextTurnDelayNanos() {
+        // The rare path delays the remaining work, as if this iteration had been slow.
         return faults.at("turn.slow") ? SLOW_TURN_NANOS : 0;
     }
 

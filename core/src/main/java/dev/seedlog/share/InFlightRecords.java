@@ -152,6 +152,7 @@ public final class InFlightRecords {
     /** Locks available offsets. */
     void lock(long firstOffset, long lastOffset, String memberId, LockHolder holder, long deadlineNanos) {
         for (InFlightRange range : ranges.exactly(firstOffset, lastOffset)) {
+            // An acquisition selects available offsets and locks them in the same event loop iteration.
             Invariant.check(range.state == RecordState.AVAILABLE, "share-one-lock",
                     "attempted to lock a record that is not available");
             assert isWritten(range.change) : "a record is acquired before its release was persisted";

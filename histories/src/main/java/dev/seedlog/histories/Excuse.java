@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /**
  * A place where testing deliberately looks away: the generator avoids a combination, the fault budget skips a fault, or
- * a check makes an exception. Every excuse can hide bugs, so each one has a name and a reason, is counted, and is
- * listed in specs/testing/excuses.md. Enum constants implement this interface.
+ * a check makes an exception. Every excuse can hide bugs, so each one has a name and a reason, and is counted.
+ * {@code ci/sim/excuses.sh} prints them all. Enum constants implement this interface.
  */
 public interface Excuse {
     /** The name of the enum constant. */

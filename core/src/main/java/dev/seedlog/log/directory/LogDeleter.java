@@ -111,6 +111,7 @@ public final class LogDeleter {
         String renamed = context.health().directory() + "/"
                 + LogFileNames.strayDirectory(partition, reason.inName(), uniqueId());
         rename(directory, renamed, "renaming ");
+        // An entire log was quarantined.
         context.probes().hit("log.stray");
         return renamed;
     }

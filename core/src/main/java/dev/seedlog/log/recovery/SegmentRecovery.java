@@ -219,6 +219,7 @@ final class SegmentRecovery {
     }
 
     private void deleteBefore(Segment segment) {
+        // Deleted segments have reappeared after a power failure.
         log.context.probes().hit("log.recovery.leftovers");
         missing.found(Loss.Finding.BELOW_START);
         changes.onDirectoryChanged();

@@ -122,6 +122,7 @@ public final class TieredLog {
      * @param done called asynchronously once the state is durable, before {@link PartitionLog.Listener#onAppendable}
      */
     public void installProducers(ProducerSnapshot snapshot, Runnable done) {
+        // A follower empties its log first, and fetches nothing until the snapshot is durable.
         Invariant.check(local.sizeBytes() == 0 && snapshot.offset() == local.logEndOffset(), "log-installed-producers",
                 local.partition(), "cannot install the producer state at offset %d in a log that ends at %d or has"
                         + " records",

@@ -37,6 +37,7 @@ public final class StorageReporter {
 
     /** The sizes of one shard's logs. */
     static LogSizesField sizesOf(ReplicaManager replicas, Faults faults) {
+        // The rare path acts as if retention had deleted most records right after the report.
         long scale = faults.at("balancer.sizes.inflated") ? INFLATION_FACTOR : 1;
         return new LogSizesField(
                 replicas.directories().all().stream().filter(each -> each.health().isOnline())

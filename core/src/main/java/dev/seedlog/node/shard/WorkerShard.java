@@ -96,6 +96,7 @@ public final class WorkerShard implements ShardProgram {
         if (message instanceof ShardControlMessage mail) {
             onControl(from, mail);
         } else {
+            // No shard serves clients until all shards have applied the metadata.
             Invariant.check(serving != null && serving.onMessage(from, message), "broker-shard-mail",
                     "request to a shard that is not ready");
         }

@@ -45,6 +45,7 @@ final class KernelSteps {
     }
 
     void requireIdle() {
+        // Listeners are called between steps, so their appends are separate inputs.
         Invariant.check(!isStepping, "quorum-append-step", "append during a step of the kernel");
     }
 

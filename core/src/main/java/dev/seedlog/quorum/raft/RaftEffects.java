@@ -254,6 +254,8 @@ final class RaftEffects {
             BufferSlice batches = ((SlicePayload) append.batches().payload()).slice();
             AppendResult result = log.appendAsFollower(batches.buffer(), batches.offset(), batches.lengthBytes());
             if (!result.isInLog() || result.baseOffset() != append.batches().baseOffset()) {
+                // The kernel tracks offsets by counting its appends. If the log differed, nodes would have different
+                // records at the same offset.
                 throw new InvariantViolation("quorum-append", "records fetched from offset "
                         + append.batches().baseOffset() + " on do not continue the log, which ends at "
                         + log.queuedEndOffset() + ": " + result.status());
@@ -324,6 +326,7 @@ final class RaftEffects {
         log.write();
         flush = null;
         boolean dropped = log.truncateTo(truncate.endOffset());
+        // The offset is the end of an epoch, and therefore a batch boundary.
         Invariant.check(log.logEndOffset() == truncate.endOffset(), "quorum-truncation",
                 "truncation within a batch: the log ends at offset %d instead of %d", log.logEndOffset(),
                 truncate.endOffset());

@@ -271,6 +271,7 @@ public final class FollowedPartition {
         } else if (valid.lengthBytes() > 0) {
             String problem = appendWhole(batches);
             if (problem == null && valid.gapsBelow() > 0 && !log.config().compacts()) {
+                // A gap in a log that is not compacted is a violation in the simulator.
                 log.probes().hit("replica.gap");
             }
             return problem;

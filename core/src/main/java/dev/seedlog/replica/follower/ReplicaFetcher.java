@@ -469,6 +469,7 @@ final class ReplicaFetcher {
     private final class Located implements OffsetLocator.Listener {
         @Override
         public void onLocated(FollowedPartition partition) {
+            // The follower's log was out of its leader's range, and was truncated or emptied.
             env.probes().hit("replica.located");
             changed.add(PartitionKey.of(partition));
         }

@@ -255,6 +255,7 @@ public final class LeaderAppender {
     }
 
     private AppendOutcome queue(PartitionLeader leader, BufferSlice batch, AppendOrigin origin, boolean logAppendTime) {
+        // When the epoch ends, the broker stops leading before it handles anything else (KIP-101, KIP-279).
         Invariant.check(!leader.isEpochEnded(), "replica-epoch-over", leader.log().partition(),
                 "append after the end of the leader epoch");
         try {

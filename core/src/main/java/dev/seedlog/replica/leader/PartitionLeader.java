@@ -532,6 +532,7 @@ public final class PartitionLeader extends ServedPartition {
         Invariant.check(moved <= end, "replica-high-watermark", log.partition(),
                 "the high watermark %d is above the leader's end offset %d", moved, end);
         for (FollowerProgress follower : replicas.followers()) {
+            // Each member of the committed or the proposed ISR must have all acknowledged records (KIP-497).
             Invariant.check(!replicas.isInMaximal(follower.brokerId()) || moved <= follower.endOffset(),
                     "replica-high-watermark-members", log.partition(),
                     "the high watermark %d is above the end offset %d of an ISR member", moved, follower.endOffset());

@@ -50,6 +50,7 @@ final class PendingGroupDeletion implements TurnBudget.Task {
 
     /** Deletes the first groups, and defers the others. */
     void begin(Faults faults) {
+        // The rare path waits for a later event loop iteration, as most groups of a large request do.
         budget.deferRequest(context, this, faults.at("group.deletion.deferred") ? Progress.NEXT_STEP : attempt());
     }
 

@@ -170,6 +170,7 @@ public final class DeletedTopics {
             sweep();
             return;
         }
+        // Without the marker, a tool would mistake the remaining objects for a corrupt topic.
         Invariant.check(marked.contains(unswept.getFirst()), "tier-topic-marked",
                 "an object of " + unswept.getFirst() + " is deleted before the topic has a marker");
         context.store.delete(keys.getFirst(), sweeping.then(deleted -> {

@@ -262,6 +262,7 @@ public final class LocalRetention {
 
     private void deleteBelow(long offset, RemoteSegments uploaded) {
         if (mayDeleteBelow(offset)) {
+            // Beyond the uploads, the local segment is the only copy of its records (KIP-405).
             Invariant.check(offset <= uploaded.endOffset(), "tier-local-uploaded", log.partition(),
                     "the local records below %d are deleted, and the uploads end at %d", offset, uploaded.endOffset());
             context.env.probes().hit("tier.local.deleted");

@@ -26,6 +26,7 @@ final class SegmentDeleter {
 
     /** Deletes one object. The object store must have passed its check. */
     void delete(String key, DeletionReason reason, StoreDone<Boolean> done) {
+        // A cloned cluster must not delete the original cluster's objects.
         Invariant.check(check.isPassed(), "tier-store-checked", partition,
                 "an object is deleted from an object store that failed its check");
         LOG.debug("Partition {}: deleting {} ({})", partition, key, reason);

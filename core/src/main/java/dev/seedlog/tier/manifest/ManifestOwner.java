@@ -418,9 +418,11 @@ public final class ManifestOwner {
     private void put(PartitionManifest next, @Nullable RemoteSegments published) {
         TopicPartition partition = log.partition();
         long orderedBelow = Math.max(requireNonNull(current).deletedBelow(), deletion.belowOffset);
+        // A start offset that the leader merely assumed must not cause objects to be deleted.
         Invariant.check(next.deletedBelow() <= orderedBelow, "tier-deletion-ordered", partition,
                 "the manifest deletes the records below %d, but deletion was only requested below %d",
                 next.deletedBelow(), orderedBelow);
+        // Replicas delete their local records below the manifest's end offset.
         Invariant.check(next.segments().gapsBelow(0).isEmpty(), "tier-manifest-contiguous", partition,
                 "the manifest has a gap");
         objects.writeManifest(next, unchanged,

@@ -6,7 +6,13 @@ import java.util.Locale;
  * Checks internal invariants. The checks are always enabled, including in production. A violation indicates a bug or a
  * hardware fault, and acknowledged data would be at risk if the node kept running.
  *
- * <p>{@code specs/testing/invariants.md} documents each invariant by id.
+ * <p>Use an invariant if continuing would corrupt durable state. State other preconditions and postconditions with
+ * {@code assert}, which runs in tests and in the simulator, but not on production nodes. Neither kind of check may
+ * depend on the validity of a request or a file: invalid input gets an error response.
+ *
+ * <p>An id is a literal of lowercase words, such as {@code raft-commit}, so that a search for the logged id finds the
+ * check. In comments, "Raft 5.3" is a section of Ongaro and Ousterhout, "In Search of an Understandable Consensus
+ * Algorithm" (extended version, 2014).
  */
 public final class Invariant {
 

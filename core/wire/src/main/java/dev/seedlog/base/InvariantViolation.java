@@ -7,7 +7,7 @@ public final class InvariantViolation extends RuntimeException {
 
     private final String id;
 
-    /** A violation of the invariant {@code id} of specs/testing/invariants.md. */
+    /** A violation of the invariant {@code id}; see {@link Invariant}. */
     public InvariantViolation(String id, String what) {
         super("invariant " + id + " is broken: " + what);
         this.id = id;
@@ -29,7 +29,7 @@ public final class InvariantViolation extends RuntimeException {
         return violation;
     }
 
-    /** The invariant's id in specs/testing/invariants.md. */
+    /** The invariant's id, such as {@code raft-commit}. */
     public String id() {
         return id;
     }

@@ -5,7 +5,10 @@ public final class Anomaly {
 
     /** A lost record: it was acknowledged or read, and is missing without having been deleted or compacted. */
     public static final String LOST_WRITE = "lost-write";
-    /** An acknowledged record was never read, though all records should have been. */
+    /**
+     * There are acknowledged records after the last record that was read, in a history without final reads, or with
+     * final reads that stop before the last listed end offset.
+     */
     public static final String UNSEEN = "unseen";
     /** A value is at two offsets. */
     public static final String DUPLICATE = "duplicate";
@@ -21,7 +24,10 @@ public final class Anomaly {
     public static final String UNWRITTEN = "unwritten";
     /** One operation skipped records between those that it returned. */
     public static final String INT_POLL_SKIP = "int-poll-skip";
-    /** The next poll of a consumer skipped records. */
+    /**
+     * The next poll of a consumer skipped records. In a compacted topic, a skipped record is an anomaly only if no
+     * newer record has the same record key.
+     */
     public static final String POLL_SKIP = "poll-skip";
     /** One operation returned records out of order, or twice. */
     public static final String INT_NONMONOTONIC_POLL = "int-nonmonotonic-poll";
@@ -29,7 +35,10 @@ public final class Anomaly {
     public static final String NONMONOTONIC_POLL = "nonmonotonic-poll";
     /** The records of one operation are not in the order in which they were sent. */
     public static final String INT_NONMONOTONIC_SEND = "int-nonmonotonic-send";
-    /** The records of a session are not in the order in which they were sent. */
+    /**
+     * The records of a session are not in the order in which they were sent. Non-idempotent requests that timed out are
+     * ignored, because they may arrive late.
+     */
     public static final String NONMONOTONIC_SEND = "nonmonotonic-send";
     /** A record is before one that was known to be in the log when it was sent. */
     public static final String G0_REALTIME = "G0-realtime";

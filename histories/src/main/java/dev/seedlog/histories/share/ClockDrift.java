@@ -13,7 +13,7 @@ final class ClockDrift {
 
     private static final F START = F.of("start-clock-drift");
     private static final int NATURAL_DRIFT_PERCENT = 1;
-    /** The limit of the {@code clock-drift} fault in specs/testing/fault-injection.md. */
+    /** The limit of the {@code clock-drift} fault. */
     private static final int INJECTED_DRIFT_PERCENT = 20;
 
     /** The time of the first injected drift. */

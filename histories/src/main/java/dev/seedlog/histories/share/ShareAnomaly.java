@@ -9,7 +9,10 @@ public final class ShareAnomaly {
     public static final String UNCOMMITTED = "share-uncommitted";
     /** A record was delivered after it was accepted or rejected, or from below the start offset. */
     public static final String REDELIVERED = "share-redelivered";
-    /** A record was delivered while a member held its lock. */
+    /**
+     * A record was delivered while a member held its lock, and no release, lock expiry, session end or reload explains
+     * the delivery. A renewal restarts the lock timeout. {@link ClockDrift} allows for a fast broker clock.
+     */
     public static final String OVERLAP = "share-overlap";
     /** An acknowledgement succeeded for an unfinished record that the member did not hold. */
     public static final String STALE_ACK = "share-stale-ack";

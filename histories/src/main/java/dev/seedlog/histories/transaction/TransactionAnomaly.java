@@ -9,7 +9,10 @@ public final class TransactionAnomaly {
     public static final String G1C_REALTIME = "G1c-realtime";
     /** A record was read before the commit of its transaction was requested. */
     public static final String UNCOMMITTED_READ = "uncommitted-read";
-    /** A consumer read some records of a transaction but skipped others. */
+    /**
+     * For a transaction with an unknown outcome, some records were read and others are missing, although they cannot
+     * have been deleted or superseded.
+     */
     public static final String TORN = "torn";
     /** Two committed transactions of a group consumed the same offset. */
     public static final String CONSUMED_TWICE = "consumed-twice";

@@ -8,65 +8,81 @@ import org.jspecify.annotations.Nullable;
  * {@code --without} disables selected kinds. See specs/testing/fault-injection.md.
  */
 public enum FaultKind {
-    /** A node is killed, either between event loop iterations or during an iteration. */
+    /** A node is killed with SIGKILL: between event loop iterations, during an iteration, or after a rare path. */
     KILL("kill", null, Scope.NODE, 3_000),
-    /** A host loses power, either between event loop iterations or during an iteration. */
+    /** A host loses power, at the same points as for {@link #KILL}. */
     POWER_CUT("power-cut", null, Scope.NODE, 3_000),
     /** A node is shut down and started again. */
     CLEAN_RESTART("clean-restart", null, Scope.NODE, 3_000),
-    /** A node is paused. */
+    /** A node is paused, as in a garbage collection pause. */
     PAUSE("pause", Hits.Kind.LATE_AFTER_PAUSE, Scope.NODE, 15_000),
     /** A client is paused. */
     CLIENT_PAUSE("client-pause", Hits.Kind.LATE_AFTER_PAUSE, Scope.CLIENT, 15_000),
-    /** Clocks run fast or slow. */
+    /** Clocks run up to 20% too fast or too slow. */
     CLOCK_DRIFT("clock-drift", Hits.Kind.DRIFTED, Scope.MACHINE, 0),
-    /** A wall clock is set forward by up to some hours, or briefly by a month. */
+    /**
+     * A wall clock jumps forward by up to 2 hours. A node's clock may instead be 30 days ahead for up to 20 s, also
+     * when the node restarts and takes over a partition. That error must not cause any deletion.
+     */
     CLOCK_FORWARD("clock-forward", Hits.Kind.WALL_FORWARD, Scope.MACHINE, 0),
-    /** A wall clock is set back by up to some hours, or briefly by a month. */
+    /** A wall clock jumps back by up to 2 hours, or a node restarts with a clock that is briefly 30 days behind. */
     CLOCK_BACK("clock-back", Hits.Kind.WALL_BACK, Scope.MACHINE, 0),
-    /** One direction between a node and a client is blocked briefly. */
+    /** Traffic between two hosts is blocked briefly in one direction. */
     CLOG("clog", Hits.Kind.CLOGGED, Scope.NODE, 4_000),
-    /** A node is partitioned from one client, some or all. */
+    /**
+     * A node is partitioned from some or all other nodes and clients. Without a variant, it is isolated from all other
+     * nodes, but not from clients. After a third of the partitions, connections wait for TCP's retransmission backoff.
+     */
     PARTITION("partition", Hits.Kind.PARTITIONED, Scope.NODE, 20_000),
     /** The same in one direction. */
     ONE_WAY_PARTITION("one-way-partition", Hits.Kind.ONE_WAY, Scope.NODE, 20_000),
     /** Connections are reset. */
     RESET("reset", Hits.Kind.RESET, Scope.NODE, 0),
-    /** Connections become half-open. */
+    /** Connections silently drop all data. */
     HALF_OPEN("half-open", Hits.Kind.HALF_OPEN, Scope.NODE, 0),
     /** A host refuses new connections for a while. */
     REFUSE("refuse", Hits.Kind.REFUSED, Scope.NODE, 5_000),
-    /** Links are slow for a while. */
+    /** Links have up to 100 times the normal latency, and as little as 1/50 of the normal bandwidth. */
     SLOW_LINK("slow-link", Hits.Kind.DEGRADED, Scope.NODE, 10_000),
     /** Links have random slow periods during the whole run. */
     SLOW_PERIODS("slow-periods", Hits.Kind.SLOW_PERIOD, Scope.WHOLE_RUN, 0),
     /** Some connections deliver bytes in small pieces. */
     CHUNKS("chunks", Hits.Kind.CHUNKED, Scope.WHOLE_RUN, 0),
-    /** Flushes are slow for a while. */
+    /**
+     * Flushes and prefetches are slow, and the page cache is emptied. A shard blocks for up to 20 ms whenever it
+     * creates, renames or deletes a file, or reads an uncached page.
+     */
     SLOW_DISK("slow-disk", Hits.Kind.SLOW_FLUSH, Scope.NODE, 5_000),
-    /** Flushes are blocked for a while. */
+    /** Flushes and prefetches hang for a while. */
     STUCK_DISK("stuck-disk", Hits.Kind.STUCK_FLUSH, Scope.NODE, 8_000),
-    /** Reads of a log directory fail. */
+    /** Up to three reads in a log directory fail, or all reads do. */
     READ_ERROR("read-error", Hits.Kind.FAILED_READ, Scope.NODE, 15_000),
-    /** Writes to a log directory fail. */
+    /** Up to three writes in a log directory fail. Creating, renaming, truncating or deleting a file can fail too. */
     WRITE_ERROR("write-error", Hits.Kind.FAILED_WRITE, Scope.NODE, 15_000),
     /** Flushes of a log directory fail. */
     FLUSH_ERROR("flush-error", Hits.Kind.FAILED_FLUSH, Scope.NODE, 15_000),
-    /** The disk is full for a while. */
+    /** Another program fills the disk. It leaves at most 40 kB free, plus none, half or all of the node's reserve. */
     FULL_DISK("full-disk", Hits.Kind.DISK_FULL, Scope.NODE, 15_000),
     /** Production code takes rare paths ({@code Faults.at}). */
     RARE_PATHS("rare-paths", null, Scope.WHOLE_RUN, 0),
     /** A client is killed and started again without its state. */
     CLIENT_KILL("client-kill", null, Scope.KILLABLE_CLIENT, 12_000),
-    /** A bit of a log flips, until it is repaired. */
+    /** A log file gets a flipped bit or an unreadable sector. Files other than segments may also be zeroed. */
     BIT_ROT("bit-rot", Hits.Kind.BIT_ROT, Scope.NODE, 12_000),
     /** A part of a log was written to another place, until both places are repaired. */
     MISDIRECTED_WRITE("misdirected-write", Hits.Kind.MISDIRECTED, Scope.NODE, 12_000),
     /** A node loses one or all of its log directories. */
     LOST_DISK("lost-disk", null, Scope.NODE, 3_000),
-    /** The leader of a partition fails, then the next one. */
+    /**
+     * A partition leader fails, and then its successor fails, up to four times. If the fault budget allows, the leader
+     * and a follower lose power together instead, and the other follower is killed.
+     */
     FAILOVER_CHAIN("failover-chain", null, Scope.PARTITION_LEADER, 0),
-    /** A leader is partitioned from other nodes but not from clients. Another one is elected, and fails later. */
+    /**
+     * A leader is cut off from its followers, but not from clients. Depending on the variant, it is also killed or
+     * loses contact with the controller. After the election, the links are restored but slow, and the next leader fails
+     * too.
+     */
     ISOLATED_LEADER("isolated-leader", null, Scope.PARTITION_LEADER, 0),
     /** The active controller fails, then the next one or a node that has elected it. */
     CONTROLLER_CHAIN("controller-chain", null, Scope.ACTIVE_CONTROLLER, 0),
@@ -74,7 +90,7 @@ public enum FaultKind {
     BLACKOUT("blackout", null, Scope.ALL_CONTROLLERS, 0),
     /** A node is killed, and its host loses power soon after the restart. */
     POWER_CUT_AFTER_RESTART("power-cut-after-restart", null, Scope.NODE, 0),
-    /** A node is killed, and checkpoints, indexes and leader epochs are deleted before the restart. */
+    /** After a kill, half of the checkpoint and index files are deleted, emptied or truncated. */
     LOST_CHECKPOINTS("lost-checkpoints", null, Scope.NODE, 0),
     /** An operator empties, deletes or restores a log, a segment or a log directory of a stopped broker. */
     CARELESS_OPERATOR("careless-operator", null, Scope.BROKER, 3_000),
@@ -90,11 +106,20 @@ public enum FaultKind {
     WRONG_STORE("wrong-store", Hits.Kind.STORE_MISTAKEN, Scope.BROKER, 20_000),
     /** All operations in one log directory block for a while, which stalls the shards that use the directory. */
     FROZEN_DISK("frozen-disk", Hits.Kind.FROZEN, Scope.NODE, 15_000),
-    /** A node's DNS lookups are slow, hang or fail for a while, and some of its connections are reset. */
+    /**
+     * A node's DNS lookups take up to 10 s and may fail, and some of its connections are reset. Kerberos and plugin
+     * calls take twice as long, and fail too.
+     */
     DNS_OUTAGE("dns-outage", Hits.Kind.DNS_OUTAGE, Scope.NODE, 20_000),
-    /** A host gets a new address, or swaps addresses with another host. DNS returns the old address for a while. */
+    /**
+     * A host gets a new address, and its connections go silent. It may instead swap addresses with another node, or
+     * with a node of another cluster that has the same node id. DNS returns the old address for a while.
+     */
     ADDRESS_CHANGE("address-change", Hits.Kind.HALF_OPEN, Scope.NODE, 20_000),
-    /** A request to add a follower to the ISR arrives after the follower has lost data or has been fenced. */
+    /**
+     * A leader's request to add a follower to the ISR is delayed. Meanwhile, the follower either loses its unflushed
+     * records, or is fenced while a retry overtakes the request. The leader then fails.
+     */
     LATE_ISR_EXPANSION("late-isr-expansion", null, Scope.PARTITION_LEADER, 0),
     /** A majority of the controllers lose their metadata, and an operator runs {@code seedlog recover}. */
     LOST_QUORUM("lost-quorum", null, Scope.ALL_CONTROLLERS, 0),

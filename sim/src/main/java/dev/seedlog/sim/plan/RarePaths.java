@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The ids of all rare paths (unusual code paths that the simulator can force) and coverage probes, as listed in
- * specs/testing/rare-paths.md. Probes that indicate a violation are excluded.
+ * The ids of all rare paths (unusual code paths that the simulator can force) and coverage probes, as listed in {@code
+ * rare-paths.txt}. With {@code --require-coverage}, a seed range must hit each id that is marked {@code expected}, but
+ * need not hit those marked {@code rare}. A probe marked {@code violation} must never be hit, and is excluded here.
  */
 public final class RarePaths {
 

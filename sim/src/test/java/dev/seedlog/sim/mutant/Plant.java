@@ -11,6 +11,7 @@ import dev.seedlog.sim.replay.Shrinker;
 import dev.seedlog.sim.run.SeedRange;
 import dev.seedlog.sim.run.SeedRun;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -48,17 +49,34 @@ public final class Plant {
         return Stream.of(table).map(row -> Map.entry(row.name(), bug.apply(row)));
     }
 
-    /** The arguments are the bug's name, the plan's file, and the directory for the results. */
+    /**
+     * The arguments are the bug's name, the plan's file, and the directory for the results. Lists the bugs if there are
+     * no arguments, or the name is unknown.
+     */
     public static void main(String[] arguments) throws ReflectiveOperationException {
+        if (arguments.length == 0) {
+            printBugs(System.out);
+            return;
+        }
         Bug bug = find(arguments[0]).orElse(null);
         if (bug == null) {
-            System.err.println("plant: there is no bug " + arguments[0] + "; specs/testing/mutants.md lists them");
+            printBugs(System.err);
+            System.err.println("plant: there is no bug " + arguments[0] + "; choose one of the bugs above");
             System.exit(2);
         }
-        System.out.println("planted " + arguments[0] + " in " + bug.className() + "." + bug.method().split("/")[0]);
+        System.out.println("planted " + arguments[0] + " in " + methodOf(bug));
         @SuppressWarnings("unchecked")
         var search = (ToIntFunction<String[]>) MutantWorld.load(bug, Search.class).getConstructor().newInstance();
         System.exit(search.applyAsInt(arguments));
+    }
+
+    private static void printBugs(PrintStream out) {
+        bugs().map(Map.Entry::getKey).distinct().sorted()
+                .forEach(name -> out.printf("%-36s %s%n", name, methodOf(find(name).orElseThrow())));
+    }
+
+    private static String methodOf(Bug bug) {
+        return bug.className() + "." + bug.method().split("/")[0];
     }
 
     /** Runs with the classes of its own class loader, which have the bug. Returns the exit status. */

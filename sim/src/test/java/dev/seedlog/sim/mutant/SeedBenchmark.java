@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
 
 /**
  * The program behind {@code ci/sim/benchmark.sh}, which measures how often unfiltered seeds detect a planted bug per
- * CPU hour. The method is described in specs/results/performance.md.
+ * CPU hour. The method is described in specs/results/performance.md#simulator.
  */
 public final class SeedBenchmark {
     private static final double MILLIS_PER_HOUR = Duration.ofHours(1).toMillis();

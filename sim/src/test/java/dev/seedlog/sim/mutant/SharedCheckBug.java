@@ -9,63 +9,122 @@ import java.util.Set;
 
 /** Bugs for the checks that always fail together with another one. */
 enum SharedCheckBug {
-    /** A member resumes one record after the committed offset. */
+    /**
+     * A member resumes one record after the committed offset. The offset in the coordinator's response matches no
+     * committed record. Also fails {@code sent-before-commit}.
+     */
     COMMIT_ONE_MORE("uncommitted-offset", VerdictOfSeed.NONE,
             Bug.in("group.offsets.CommittedOffset", "offset/0", PlantedBugs.OneMore.class)),
-    /** Some appended batches get the error MESSAGE_TOO_LARGE. */
+    /**
+     * Some appended batches get the error MESSAGE_TOO_LARGE. The batches are below the size limit, so the error also
+     * has no cause. Also fails {@code rejected}.
+     */
     REJECTED_AFTER_ALL("G1a", VerdictOfSeed.NONE,
             Bug.in("replica.leader.PartitionLeader", "append/3", PlantedBugs.RejectedAfterAll.class)),
-    /** The copy of a log is missing some batches. */
+    /**
+     * A log directory move fails to copy some batches. Those batches are also missing at the end of the run. Also fails
+     * {@code replicas-differ}.
+     */
     COPY_INCOMPLETE("wrong-copy", VerdictOfSeed.NONE,
             Mutant.COPY_LACKS_BATCHES.bug()),
-    /** The former log of a replica that has moved to another log directory is not deleted. */
+    /**
+     * The source log is not deleted after a log directory move. The run cannot finish, because it waits until each
+     * replica has only one log. Also fails {@code no-progress}.
+     */
     FORMER_LOG_KEPT("replica-twice", VerdictOfSeed.NONE,
             Bug.in("replica.DirectoryMove", "deleteFormerFiles/0", PlantedBugs.Nothing.class)),
-    /** Consumers can read only the first half of each log. */
+    /**
+     * Consumers can read only the first half of each log. The check reports partitions that could not be read at the
+     * end of the run, which also means that the cluster has not recovered. Also fails {@code no-progress}.
+     */
     HALF_READABLE("unseen", VerdictOfSeed.NONE,
             Bug.in("replica.served.ServedPartition", "readableEnd/1", PlantedBugs.Half.class)),
-    /** Clients build batches in reverse order. */
+    /**
+     * Clients build batches in reverse order. Acknowledgements assign offsets in the original order, so the first
+     * consumer sees conflicting offsets. Also fails {@code inconsistent-offsets} and {@code lost-write}.
+     */
     BACK_TO_FRONT("int-nonmonotonic-send", VerdictOfSeed.NONE,
             Bug.in("client.produce.ProducerBatch", "values/0", PlantedClientBugs.BackToFront.class)),
-    /** Some acknowledgements have an offset that is five too low. */
+    /**
+     * Some acknowledgements report an offset that is too low by five. That offset holds a different record, or no
+     * record. Also fails {@code inconsistent-offsets}.
+     */
     TOLD_FIVE_IN_FRONT("G0-realtime", VerdictOfSeed.NONE,
             Bug.in("replica.leader.PartitionLeader", "append/3", PlantedBugs.FiveInFront.class)),
-    /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
+    /**
+     * A follower truncates to its own high watermark, instead of the offset at which its log diverges from the leader's
+     * log (KIP-101). The check fails when the follower is elected, and consumers notice the loss later. Also fails
+     * {@code lost-write}.
+     */
     TRUNCATED_TO_HIGH_WATERMARK("replicas-differ", "failover-chain", ClusterBug.TRUNCATED_TO_HIGH_WATERMARK.bug()),
-    /** A leader does not tell a follower that their logs have diverged. */
+    /**
+     * A leader does not tell a follower that their logs have diverged. The follower appends to its own history, which
+     * also differs from the leader's log in the end. Also fails {@code divergent-replica}.
+     */
     DIVERGENCE_IGNORED("spliced-history", VerdictOfSeed.ALL,
             Bug.in("replica.fetch.FetchedPartition", "diverge/1", PlantedBugs.Nothing.class)),
-    /** A lagging follower gets the record after the one that it fetches. */
+    /**
+     * A lagging follower receives the record after the requested record. The follower accepts the gap only from a
+     * leader that imitates Kafka, and is then missing a committed record when it joins the ISR. Also fails {@code
+     * replicas-differ}.
+     */
     LAGGARD_MISSES_ONE("replica-gap", VerdictOfSeed.ALL,
             Bug.in("replica.leader.PartitionLeader", "readForFollower/3", PlantedClusterBugs.LaggardMissesOne.class)),
-    /** Any client may commit offsets for a group with members. */
+    /**
+     * Any client may commit offsets for a group with members. The commit that moves the offset backward has an old
+     * generation. Also fails {@code stale-commit}.
+     */
     STRANGERS_COMMIT("nonmonotonic-commit", "client-pause", SingleFaultBug.STRANGERS_COMMIT.bug()),
-    /** The offsets of committed transactions are dropped. */
+    /**
+     * The offsets of committed transactions are dropped. A new member of the group consumes the records again, and
+     * transforms them again. Also fails {@code processed-twice}.
+     */
     COMMITTED_OFFSETS_DROPPED("consumed-twice", "client-kill",
             Bug.in("group.machine.GroupStateMachine", "transactionEnded/2",
                     PlantedTransactionBugs.CommittedDropped.class)),
-    /** The offsets of committed transactions are dropped, so their records are consumed again. */
+    /** The offsets of committed transactions are dropped. Also fails {@code consumed-twice}. */
     INPUT_READ_AGAIN("processed-twice", "client-kill", COMMITTED_OFFSETS_DROPPED.bug()),
-    /** Consumers take some committed batches for aborted ones. */
+    /**
+     * Consumers treat some committed batches as aborted. All consumers of the partition miss these records, not only
+     * the list-append clients. Also fails {@code lost-write} and {@code poll-skip}.
+     */
     COMMITTED_TAKEN_FOR_ABORTED("incompatible-order", VerdictOfSeed.NONE,
             Bug.in("client.fetch.AbortedRecords", "contains/1", PlantedClientBugs.SomeTakenForAborted.class)),
-    /** Consumers with read_committed read up to the high watermark. */
+    /**
+     * Consumers with {@code read_committed} read up to the high watermark. Some of these records are later aborted, and
+     * are missing at the end of the run. Also fails {@code lost-write}.
+     */
     ISOLATION_IGNORED("uncommitted-read", VerdictOfSeed.NONE,
             Bug.in("replica.served.ServedPartition", "readableEnd/1", PlantedTransactionBugs.NotCommittedOnly.class)),
-    /** The first partition of a topic aborts what the others commit. */
+    /**
+     * A topic's first partition aborts transactions that the other partitions commit. The marker check reports the
+     * cause, and the other checks report the effects. Also fails {@code lost-write} and {@code wrong-marker}.
+     */
     FIRST_PARTITION_ABORTS("G0", VerdictOfSeed.NONE,
             Bug.in("replica.leader.PartitionLeader", "endTransaction/1", PlantedTransactionBugs.FirstAborts.class)),
-    /** The first partition of a topic aborts what the others commit, also if the producer gets no response. */
+    /**
+     * Same bug as for {@code G0}. The check covers only transactions whose commit got no response. Also fails {@code
+     * lost-write} and {@code wrong-marker}.
+     */
     HALF_COMMITTED("torn", VerdictOfSeed.NONE, FIRST_PARTITION_ABORTS.bug()),
-    /** Consumers do not notice the end of an aborted transaction, so they miss the next ones of its producer. */
+    /**
+     * Consumers do not notice the end of an aborted transaction, so they miss that producer's later transactions. Any
+     * consumer may miss them, not only the list-append clients. Also fails {@code lost-write} and {@code poll-skip}.
+     */
     ABORTED_WITHOUT_END("G1c", VerdictOfSeed.NONE,
             Bug.in("client.fetch.AbortedRecords", "contains/1", PlantedClientBugs.MarkersIgnored.class)),
-    /** The same, so that one transaction misses an append. */
+    /**
+     * Same bug as for {@code G1c}. One transaction misses an append. Also fails {@code lost-write} and {@code
+     * poll-skip}.
+     */
     APPEND_MISSED("G-single-item", VerdictOfSeed.NONE, ABORTED_WITHOUT_END.bug()),
-    /** A transaction misses the last append to each list that it only reads. */
+    /**
+     * A list-append client misses the last element of each list that it only reads, so it sees part of another
+     * transaction. Also fails {@code G-single-item}.
+     */
     STALE_LIST_READ("G1b", VerdictOfSeed.NONE,
             Bug.in("sim.workload.txn.ListProgram$Shard", "steps/1", PlantedClientBugs.StaleListReads.class)),
-    /** The same, so that two transactions miss each other's append. */
+    /** Same bug as for {@code G1b}. Two transactions miss each other's append. Also fails {@code G-single-item}. */
     EACH_OTHER_MISSED("G2-item", VerdictOfSeed.NONE, STALE_LIST_READ.bug());
 
     private static final Set<String> OF_LISTS = Set.of(ListAnomaly.G0, ListAnomaly.G1C, ListAnomaly.G_SINGLE,

@@ -106,7 +106,7 @@ final class HostileClient {
         env.timers().create("hostile step", step).startIn(Nanos.ofMillis(delayMs));
     }
 
-    /** Fails the run with a violation that specs/testing/fault-injection.md lists. */
+    /** Fails the run with a violation. */
     void broken(String kind, Scope scope, String what) {
         workload.recorder().broken(kind, scope, what);
     }

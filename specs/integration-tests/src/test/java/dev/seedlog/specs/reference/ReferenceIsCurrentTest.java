@@ -28,11 +28,6 @@ class ReferenceIsCurrentTest {
         compare("reference/commands.md", CommandsPage.text(COMMANDS));
     }
 
-    @Test
-    void excuses() throws IOException {
-        compare("testing/excuses.md", ExcusesPage.text());
-    }
-
     /** Help wraps each string as a paragraph, and lists the first one as the summary. */
     @Test
     void noHelpTextIsBrokenInTheMiddleOfASentence() {

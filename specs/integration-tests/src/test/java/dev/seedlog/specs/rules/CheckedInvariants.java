@@ -15,14 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The ids of invariants with the classes that check them, from the sources and from the table. */
+/** Finds the ids of invariants, with the classes that check them. Fails if an id is malformed. */
 final class CheckedInvariants {
 
     private static final Pattern CHECK = Pattern.compile("\\bInvariant\\.check\\(");
     private static final Pattern VIOLATION = Pattern.compile("\\bnew InvariantViolation\\(");
     private static final Pattern ID = Pattern.compile("\"([a-z]+(?:-[a-z]+)+)\"");
-    private static final Pattern ROW = Pattern.compile("\\| `([^`]+)` \\|[^|]*\\|([^|]*)\\|[^|]*\\|");
-    private static final Pattern NAME = Pattern.compile("`(\\w+)`");
 
     private CheckedInvariants() {
     }
@@ -41,18 +39,6 @@ final class CheckedInvariants {
                     }
                 }
             }
-        }
-        return classesById;
-    }
-
-    /** The invariants of a table: the ID in the first column, the classes in the third. */
-    static Map<String, Set<String>> inTable(Path file) throws IOException {
-        Map<String, Set<String>> classesById = new TreeMap<>();
-        Matcher rows = ROW.matcher(Files.readString(file));
-        while (rows.find()) {
-            Set<String> classes = new TreeSet<>();
-            NAME.matcher(rows.group(2)).results().forEach(name -> classes.add(name.group(1)));
-            assertTrue(classesById.put(rows.group(1), classes) == null, rows.group(1) + " is listed twice");
         }
         return classesById;
     }

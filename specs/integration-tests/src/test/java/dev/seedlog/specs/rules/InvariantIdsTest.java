@@ -13,19 +13,14 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * specs/testing/invariants.md lists the invariants that the sources check, each with the classes that do, and no
- * others.
- */
-class InvariantsAreListedTest {
+/** Each invariant has a literal id, so that a search for the id in a log message finds the check. */
+class InvariantIdsTest {
 
     @Test
-    void theTableAndTheSourcesAgree() throws IOException {
+    void allIdsInTheSourcesAreWellFormed() throws IOException {
         Map<String, Set<String>> checked = CheckedInvariants.inSources(
                 Project.folders("src/main/java", List.of("core", "net-real", "net-sim", "sim")));
         assertTrue(checked.size() > 30, () -> "the sources were not read: " + checked);
-        assertEquals(lines(checked),
-                lines(CheckedInvariants.inTable(Project.ROOT.resolve("specs/testing/invariants.md"))));
     }
 
     @Test
@@ -45,20 +40,7 @@ class InvariantsAreListedTest {
         }
     }
 
-    @Test
-    void aRowOfTheTableNamesAnIdAndItsClasses(@TempDir Path folder) throws IOException {
-        Path table = folder.resolve("table.md");
-        Files.writeString(table, "| id | what |\n|---|---|\n| `log-one` | It `holds`. | `A`, `B` | because |\n");
-        assertEquals(Map.of("log-one", Set.of("A", "B")), CheckedInvariants.inTable(table));
-    }
-
     private static void write(Path folder, String type, String statement) throws IOException {
         Files.writeString(folder.resolve(type + ".java"), "class " + type + " { void f() { " + statement + " } }\n");
-    }
-
-    private static String lines(Map<String, Set<String>> classesById) {
-        StringBuilder text = new StringBuilder();
-        classesById.forEach((id, classes) -> text.append(id).append(' ').append(classes).append('\n'));
-        return text.toString();
     }
 }
