@@ -16,7 +16,6 @@
 #   --seconds 3        the longest time of a load
 #   --warm-up 40       the longest warm-up of a system, in seconds for each node
 #   --profile DIR      records Seedlog's first node in each case with JFR
-#   --publish          also writes table and chart to specs/
 #   --report           measures nothing, and reports the figures of the last run
 #
 # The default cases are prepared-1024, sustained-1024 and produce-1024. SIZE is the bytes of a record. Batches have

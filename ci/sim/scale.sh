@@ -2,9 +2,8 @@
 # Simulates large clusters, and prints their counts.
 #
 #   ci/sim/scale.sh                       30 brokers with 3,000 partitions grow, lose a rack and shrink, and must end
-#                                         balanced; see "A large cluster" in specs/results/performance.md
-#   ci/sim/scale.sh BROKERS PARTITIONS    a controller failover and a rolling restart, with a 6 GB heap; see
-#                                         specs/results/performance.md
+#                                         balanced; see specs/results/performance.md#large-clusters
+#   ci/sim/scale.sh BROKERS PARTITIONS    a controller failover and a rolling restart, with a 6 GB heap
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Runs a sweep, which tries one file fault, operator error, oversized input or flood at a time (specs/testing/README.md). Each
-# case prints one line as soon as it is decided.
+# case prints one line as soon as it is decided. The table of all outcomes is written to target/sweep.
 #
-#   ci/sim/sweep.sh                                 samples all file faults; writes specs/results/file-faults.md
+#   ci/sim/sweep.sh                                 samples all file faults
 #   ci/sim/sweep.sh 'STOPPED plain-0/.*, no file'   runs all cases whose line matches a pattern
-#   ci/sim/sweep.sh --operator-errors [PATTERN]     operator errors; writes specs/results/operator-errors.md
-#   ci/sim/sweep.sh --sizes [PATTERN]               client-controlled sizes; writes specs/results/sizes.md
-#   ci/sim/sweep.sh --overload [PATTERN]            request floods; writes specs/results/overload.md
+#   ci/sim/sweep.sh --operator-errors [PATTERN]     operator errors
+#   ci/sim/sweep.sh --sizes [PATTERN]               client-controlled sizes
+#   ci/sim/sweep.sh --overload [PATTERN]            request floods
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=ci/lib/common.sh
@@ -32,4 +32,4 @@ fi
 mkdir -p target/sweep
 build_sim_tests target/sweep/build.log
 run_sim_program "$LIMIT_MINUTES" "${program[@]}" "$@" >"target/sweep/$page" || fail "the sweep"
-(($# > 0)) || cp "target/sweep/$page" "specs/results/$page"
+echo "Wrote target/sweep/$page"

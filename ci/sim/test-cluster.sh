@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # test-cluster.sh CHECK [ARGUMENT...]: checks `seedlog test-cluster` from Python, Node and Go.
 #
-#   quick              the README's Python example, from the checkout
+#   quick              the Python example of specs/guides/test-any-language.md, from the checkout
 #   packages           installs each built package into a clean environment, and runs the package's tests
 #   from-git           installs the packages from the last commit's Git URL: pip succeeds, and npm explains its failure
 #   examples [RUNS]    every faulty example fails, and every fixed example passes, in each of 20 runs

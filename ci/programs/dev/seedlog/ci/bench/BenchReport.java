@@ -13,20 +13,12 @@ final class BenchReport {
 
     private static final Path TABLE = Figures.FILE.resolveSibling("table.md");
     private static final Path CHART = Figures.FILE.resolveSibling("chart.svg");
-    private static final Path PUBLISHED_TABLE = Path.of("specs/results/performance.md");
-    private static final Path PUBLISHED_CHART = Path.of("specs/results/benchmark.svg");
-    private static final String BEGIN = "<!-- ci/bench/run.sh --publish writes from here -->\n";
-    private static final String END = "<!-- to here -->\n";
 
     private BenchReport() {
     }
 
-    /**
-     * Prints the table, and writes it and the chart beside the figures.
-     *
-     * @param publish whether both also replace those in specs/
-     */
-    static void write(Figures figures, boolean publish) throws IOException {
+    /** Prints the table, and writes it and the chart beside the figures. */
+    static void write(Figures figures) throws IOException {
         String table = table(figures)
                 + "- Each cell shows the median and range of all rounds. Ratios are computed within each round.\n";
         String chart = new Chart(figures).svg();
@@ -34,14 +26,6 @@ final class BenchReport {
         Files.writeString(TABLE, table);
         Files.writeString(CHART, chart);
         System.err.println("\nWrote " + TABLE + " and " + CHART);
-        if (publish) {
-            String page = Files.readString(PUBLISHED_TABLE);
-            Files.writeString(PUBLISHED_TABLE, page.substring(0, page.indexOf(BEGIN) + BEGIN.length())
-                    + "![Bar chart of the benchmark results](" + PUBLISHED_CHART.getFileName() + ")\n\n" + table
-                    + page.substring(page.indexOf(END)));
-            Files.writeString(PUBLISHED_CHART, chart);
-            System.err.println("Wrote " + PUBLISHED_TABLE + " and " + PUBLISHED_CHART);
-        }
     }
 
     static String titleOf(int nodes) {

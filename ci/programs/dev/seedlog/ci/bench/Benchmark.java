@@ -46,7 +46,7 @@ public final class Benchmark {
             return;
         }
         if (options.reportOnly) {
-            BenchReport.write(new Figures(), options.publish);
+            BenchReport.write(new Figures());
         } else {
             System.exit(new Benchmark(options).run() ? 0 : 1);
         }
@@ -81,7 +81,7 @@ public final class Benchmark {
     private void end() {
         ending = true;
         try {
-            BenchReport.write(new Figures(), options.publish);
+            BenchReport.write(new Figures());
         } catch (IOException e) {
             System.err.println("The report could not be written: " + e);
         }

@@ -26,7 +26,6 @@ final class Options {
     /** Null unless Seedlog is recorded with JFR. */
     Path profiles;
     boolean reportOnly;
-    boolean publish;
 
     /**
      * Parses the arguments.
@@ -49,7 +48,6 @@ final class Options {
                 case "--warm-up" -> warmUpSeconds = positive(argument, rest);
                 case "--profile" -> profiles = Path.of(valueOf(argument, rest)).toAbsolutePath();
                 case "--report" -> reportOnly = true;
-                case "--publish" -> publish = true;
                 case "wide" -> wide = true;
                 case "all" -> add(Case.ALL);
                 case "transactions" -> add(Case.TRANSACTIONS);

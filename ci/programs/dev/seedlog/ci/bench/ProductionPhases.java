@@ -10,7 +10,7 @@ import org.HdrHistogram.Histogram;
 
 /**
  * Takes the production benchmark's measurements while a {@link FixedRateLoad} runs without interruption. The phases are
- * warm-up, steady state, system call counting and catch-up. specs/results/performance.md describes the method.
+ * warm-up, steady state, system call counting and catch-up.
  */
 final class ProductionPhases {
 

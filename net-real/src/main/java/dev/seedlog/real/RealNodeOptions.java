@@ -67,7 +67,7 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
 
     /**
      * One shard per four cores, but two from four cores on; fewer if the heap is small. A shard handles hundreds of
-     * MB/s, and each additional shard makes a light load more expensive (specs/results/performance.md).
+     * MB/s, and each additional shard makes a light load more expensive (specs/results/performance.md#shards).
      */
     static int defaultShards(int cores, long memoryBytes) {
         int ofCores = cores < CORES_PER_SHARD ? 1 : Math.max(2, cores / CORES_PER_SHARD);

@@ -199,6 +199,7 @@ public final class ObjectSweep {
         }
         SegmentName name = nextName();
         DeletionReason reason = DeletionReason.of(name, claimed, stores.turnOffEpoch());
+        // Any other object may be the only copy of its records.
         Invariant.check(reason != null && !isInUse(name), "tier-object-unneeded", log.partition(),
                 "an object is deleted without a reason, or while a manifest may list it");
         deleter.delete(unlisted.getFirst().key(), reason, steps.thenOrRetry(deleted -> onDeleted(), this::deleteNext));

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 
 /**
  * The program behind {@code ci/sim/scale.sh BROKERS PARTITIONS}. Runs a controller failover and a rolling restart in a
- * cluster with three racks, and prints the counts in specs/results/performance.md. A producer writes to the
- * first topics between the phases, and the oracle checks those records at the end.
+ * cluster with three racks, and prints their counts. A producer writes to the first topics between the phases, and the
+ * oracle checks those records at the end.
  */
 public final class LargestCluster {
 

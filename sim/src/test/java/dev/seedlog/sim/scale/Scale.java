@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * The program behind {@code ci/sim/scale.sh}. It simulates a large cluster that grows, loses a rack and shrinks, and
- * prints tables for specs/results/performance.md. Its figures are counts, so they are the same on each host.
+ * prints tables of its costs. The figures are counts, so they are the same on each host.
  */
 public final class Scale {
 

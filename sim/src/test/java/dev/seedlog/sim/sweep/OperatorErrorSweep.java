@@ -13,7 +13,7 @@ public final class OperatorErrorSweep {
                     # Operator error sweep
 
                     `ci/sim/sweep.sh --operator-errors` generated this page from %d simulated runs. Each row runs once
-                    for each topic history. [The fault model](../reference/fault-model.md)
+                    for each topic history. specs/reference/fault-model.md
                     describes what a run does and checks.
 
                     Each outcome gives the cluster's reaction to the error, followed by the recovery steps that the

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Writes specs/results/file-faults.md: a row for each kind of file and of fault, with the outcomes of its runs. */
+/** Formats the sweep's table: a row for each kind of file and of fault, with the outcomes of its runs. */
 final class SweepTable {
 
     private static final String HEAD =
@@ -16,7 +16,7 @@ final class SweepTable {
 
                     `ci/sim/sweep.sh` generated this page from %,d of %,d possible cases. The cases cover each kind of
                     file, fault and field, on a running, a stopped and a killed node.
-                    [The fault model](../reference/fault-model.md) describes what each run does and checks.
+                    specs/reference/fault-model.md describes what each run does and checks.
 
                     A number counts the runs with that outcome. "No harm" means that the node had nothing to repair:
                     the file was not read again or was replaced anyway, or the node simply caught up.

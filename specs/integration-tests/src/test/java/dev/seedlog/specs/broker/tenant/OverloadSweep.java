@@ -17,7 +17,7 @@ public final class OverloadSweep {
                     # Overload sweep
 
                     `ci/sim/sweep.sh --overload` generated this page from %d simulated floods.
-                    [The testing overview](../testing/README.md#overload-sweep)
+                    specs/testing/README.md#overload-sweep
                     describes what a run does and checks. The table shows
                     the worst cases for each measure.
 

@@ -25,7 +25,7 @@ public final class SizeSweep {
 
                     `ci/sim/sweep.sh --sizes` generated this page from %d simulated runs, one for each client-controlled
                     size. The cluster accepted %d of these inputs in at least one of the tried sizes.
-                    [The testing overview](../testing/README.md#size-sweep)
+                    specs/testing/README.md#size-sweep
                     describes what a run does and checks. The table
                     shows the most expensive inputs for each resource.
 
