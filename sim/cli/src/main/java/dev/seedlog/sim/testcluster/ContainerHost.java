@@ -7,10 +7,16 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 
-/** Chooses the one address on which the listener for containers accepts connections. */
+/** Chooses the address on which the listener for containers accepts connections. */
 final class ContainerHost {
+
+    private static final List<String> DOCKER_BRIDGES = List.of("docker0");
+    /** The default bridges of Podman's two network backends. */
+    private static final List<String> PODMAN_BRIDGES = List.of("podman0", "cni-podman0");
+    private static final String ALL_INTERFACES = "0.0.0.0";
 
     private ContainerHost() {
     }
@@ -33,7 +39,7 @@ final class ContainerHost {
             if (own.isPresent()) {
                 return own.get();
             }
-            return addressOf(host.endsWith(".containers.internal") ? "podman0" : "docker0")
+            return addressOf(host.endsWith(".containers.internal") ? PODMAN_BRIDGES : DOCKER_BRIDGES)
                     .orElse(ClientAddresses.LOOPBACK);
         } catch (IOException e) {
             throw new UncheckedIOException("failed to list the network interfaces", e);
@@ -43,15 +49,24 @@ final class ContainerHost {
     private static Optional<String> ownAddress(String name) throws IOException {
         try {
             InetAddress address = InetAddress.getByName(name);
-            boolean isOwn = !address.isLoopbackAddress() && NetworkInterface.getByInetAddress(address) != null;
-            return isOwn ? Optional.of(address.getHostAddress()) : Optional.empty();
+            if (address.isLoopbackAddress()) {
+                // Debian maps the host's name to 127.0.1.1, which hides the address under which other hosts know it.
+                return isThisHost(name) ? Optional.of(ALL_INTERFACES) : Optional.empty();
+            }
+            return NetworkInterface.getByInetAddress(address) == null ? Optional.empty()
+                    : Optional.of(address.getHostAddress());
         } catch (UnknownHostException e) {
             return Optional.empty();
         }
     }
 
-    private static Optional<String> addressOf(String interfaceName) throws IOException {
-        return Optional.ofNullable(NetworkInterface.getByName(interfaceName)).stream()
+    private static boolean isThisHost(String name) throws UnknownHostException {
+        InetAddress local = InetAddress.getLocalHost();
+        return name.equalsIgnoreCase(local.getHostName()) || name.equalsIgnoreCase(local.getCanonicalHostName());
+    }
+
+    private static Optional<String> addressOf(List<String> bridges) throws IOException {
+        return NetworkInterface.networkInterfaces().filter(each -> bridges.contains(each.getName()))
                 .flatMap(NetworkInterface::inetAddresses).filter(Inet4Address.class::isInstance)
                 .map(InetAddress::getHostAddress).findFirst();
     }

@@ -3,6 +3,7 @@ package dev.seedlog.sim.testcluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
@@ -95,6 +96,15 @@ class TestClusterSecurityTest {
         NetworkInterface bridge = NetworkInterface.getByName("docker0");
         assertEquals(bridge == null ? NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress()) : bridge,
                 NetworkInterface.getByInetAddress(bound));
+    }
+
+    @Test
+    void thisHostsNameIsReachableFromOtherHosts() throws IOException {
+        InetAddress local = InetAddress.getLocalHost();
+        assumeFalse(local.getHostName().equals("localhost"), "this host has no name of its own");
+
+        assertEquals(local.isLoopbackAddress() ? "0.0.0.0" : local.getHostAddress(),
+                ContainerHost.bindAddressFor(local.getHostName()));
     }
 
     @ParameterizedTest
