@@ -284,7 +284,6 @@
         <!-- In spite of its name, "false" compiles only the changed files, and "true" their whole module. -->
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <forkCount>1</forkCount>
       </properties>
     </profile>
     <profile>

@@ -22,6 +22,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: '26'
+      - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run
 
   macos:

@@ -31,7 +31,11 @@ jobs:
       matrix:
         check: ${{ fromJSON(needs.list.outputs.checks) }}
     steps:
+      # The upgrade and surface checks build the last release from the history.
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+      - uses: mamba-org/setup-micromamba@v3
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
