@@ -2,7 +2,6 @@
 
 import json
 import re
-import tomllib
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -82,7 +81,8 @@ def node(folder: Path) -> Surface:
 def packages(checkout: Path) -> Surface:
     """Returns the entry points and the required versions of the npm and Python packages."""
     npm = json.loads((checkout / "sim/node/package.json").read_text())
-    python = tomllib.loads((checkout / "sim/python/pyproject.toml").read_text())["project"]["requires-python"]
+    metadata = "".join(file.read_text() for file in checkout.glob("sim/python/*.*") if file.suffix in (".py", ".toml"))
+    [python] = re.findall(r'requires-python(?: = "|: )([^"\n]+)', metadata, re.IGNORECASE)
     surface = {Item("required version of python", ("python",)): python}
     for name, version in (npm["engines"] | npm["peerDependencies"]).items():
         surface[Item(f"required version of {name}", (name,))] = version

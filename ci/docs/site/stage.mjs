@@ -58,7 +58,7 @@ for (const document of documents) {
 const sidebar = fs.readFileSync(CONTENTS, 'utf8').split(/^## /m).slice(1).map(section => ({
     text: section.slice(0, section.indexOf('\n')),
     collapsed: false,
-    items: [...section.matchAll(/\[(.+?)\]\((.+?)\)/g)].map(([, text, target]) => {
+    items: [...section.matchAll(/\[([^\]]+)\]\(([^)#]+)\)/g)].map(([, text, target]) => {
         const link = resolve(CONTENTS, target)
         return link.endsWith('.md') ? {text, link} : {text, link, target: '_self'}
     }),
